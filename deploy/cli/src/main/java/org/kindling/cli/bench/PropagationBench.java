@@ -1,5 +1,6 @@
 package org.kindling.cli.bench;
 
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +34,10 @@ import org.kindling.protocol.ledger.TransactionBody;
  * request in the same run tells what this machine needs for one exchange between two processes.
  */
 final class PropagationBench {
-    private static final long SLOT_MILLIS = 2_000;
+    private static final long SLOT_SECONDS_MIN = 2;
+/** Time that a slot leaves for each payment and peer, in signature checks; the payment needs about half of it. */
+private static final int CHECKS_PER_PAYMENT = 8;
+
     private static final long POLL_MILLIS = 5;
     private static final long STATUS_MILLIS = 50;
     private static final long TIMEOUT_MILLIS = 60_000;
@@ -73,7 +77,9 @@ final class PropagationBench {
     }
 
     ObjectNode run() {
-        try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), SLOT_MILLIS, ACCOUNTS)) {
+        double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5).raw(Runtime.getRuntime().availableProcessors()).median();
+long slotMillis = slotMillis(load, checksPerSecond);
+try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMillis, ACCOUNTS)) {
             network.start(progress, stopper);
             network.awaitAnswers(stopper);
             listen(network, "accepted-transaction");
@@ -98,7 +104,7 @@ final class PropagationBench {
                     .objectNode()
                     .put("peers", load.peers())
                     .put("payments", load.payments())
-                    .put("blocks", load.blocks());
+                    .put("blocks", load.blocks()).put("slotMillis", slotMillis).put("verificationsPerSecond", Math.round(checksPerSecond));
             result.set("paymentMillis", json(payments));
             result.set("blockMillis", json(blocks));
             result.set("paymentsInBlock", json(sizes));
@@ -108,7 +114,13 @@ final class PropagationBench {
         }
     }
 
-    /** Notes when each peer reports events of this name, until others are timed. */
+    /** A slot in which all peers receive the payments of one block, on a machine that checks signatures this fast. */
+static long slotMillis(Load load, double checksPerSecond) {
+double seconds = (double) load.peers() * load.blockPayments() * CHECKS_PER_PAYMENT / checksPerSecond;
+return 1_000 * Math.max(SLOT_SECONDS_MIN, Math.round(seconds));
+}
+
+/** Notes when each peer reports events of this name, until others are timed. */
     private void listen(ProcessNetwork network, String event) {
         timedEvent = event;
         for (int number = 0; number < load.peers(); number++) {
@@ -130,7 +142,7 @@ final class PropagationBench {
                 return isOver;
             });
         } catch (IOException ended) {
-            if (!stopper.isStopped()) {
+            if (!stopper.isStopped() && name.equals(timedEvent)) {
                 progress.accept("the event stream of a peer ended: " + ended.getMessage());
             }
         }

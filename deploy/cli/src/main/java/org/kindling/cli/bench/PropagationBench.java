@@ -1,11 +1,11 @@
 package org.kindling.cli.bench;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +35,8 @@ import org.kindling.protocol.ledger.TransactionBody;
  */
 final class PropagationBench {
     private static final long SLOT_SECONDS_MIN = 2;
-/** Time that a slot leaves for each payment and peer, in signature checks; the payment needs about half of it. */
-private static final int CHECKS_PER_PAYMENT = 8;
+    /** Time that a slot leaves for each payment and peer, in signature checks; the payment needs about half of it. */
+    private static final int CHECKS_PER_PAYMENT = 8;
 
     private static final long POLL_MILLIS = 5;
     private static final long STATUS_MILLIS = 50;
@@ -77,9 +77,11 @@ private static final int CHECKS_PER_PAYMENT = 8;
     }
 
     ObjectNode run() {
-        double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5).raw(Runtime.getRuntime().availableProcessors()).median();
-long slotMillis = slotMillis(load, checksPerSecond);
-try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMillis, ACCOUNTS)) {
+        double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5)
+                .raw(Runtime.getRuntime().availableProcessors())
+                .median();
+        long slotMillis = slotMillis(load, checksPerSecond);
+        try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMillis, ACCOUNTS)) {
             network.start(progress, stopper);
             network.awaitAnswers(stopper);
             listen(network, "accepted-transaction");
@@ -104,7 +106,9 @@ try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMilli
                     .objectNode()
                     .put("peers", load.peers())
                     .put("payments", load.payments())
-                    .put("blocks", load.blocks()).put("slotMillis", slotMillis).put("verificationsPerSecond", Math.round(checksPerSecond));
+                    .put("blocks", load.blocks())
+                    .put("slotMillis", slotMillis)
+                    .put("verificationsPerSecond", Math.round(checksPerSecond));
             result.set("paymentMillis", json(payments));
             result.set("blockMillis", json(blocks));
             result.set("paymentsInBlock", json(sizes));
@@ -115,12 +119,12 @@ try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMilli
     }
 
     /** A slot in which all peers receive the payments of one block, on a machine that checks signatures this fast. */
-static long slotMillis(Load load, double checksPerSecond) {
-double seconds = (double) load.peers() * load.blockPayments() * CHECKS_PER_PAYMENT / checksPerSecond;
-return 1_000 * Math.max(SLOT_SECONDS_MIN, Math.round(seconds));
-}
+    static long slotMillis(Load load, double checksPerSecond) {
+        double seconds = (double) load.peers() * load.blockPayments() * CHECKS_PER_PAYMENT / checksPerSecond;
+        return 1_000 * Math.max(SLOT_SECONDS_MIN, Math.round(seconds));
+    }
 
-/** Notes when each peer reports events of this name, until others are timed. */
+    /** Notes when each peer reports events of this name, until others are timed. */
     private void listen(ProcessNetwork network, String event) {
         timedEvent = event;
         for (int number = 0; number < load.peers(); number++) {

@@ -57,6 +57,19 @@
               <goal>generate</goal>
             </goals>
           </execution>
+          <!-- Read by SchemaOutlines; it must describe all files, not only changed ones. -->
+          <execution>
+            <id>descriptor-set</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <javaEnabled>false</javaEnabled>
+              <failOnMissingTargets>false</failOnMissingTargets>
+              <outputDescriptorFile>${project.build.outputDirectory}/org/kindling/protocol/schema.desc</outputDescriptorFile>
+              <incrementalCompilation>false</incrementalCompilation>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -37,7 +37,7 @@ public final class CanonicalForm<M extends Message, T> {
         this.name = name;
         this.bytesMax = bytesMax;
         this.blank = blank;
-        this.outline = Outline.of(blank.getDescriptorForType());
+        this.outline = SchemaOutlines.of(blank.getClass()).orElseGet(() -> Outline.of(blank.getDescriptorForType()));
         this.converter = converter;
         this.encoding = encoding;
     }

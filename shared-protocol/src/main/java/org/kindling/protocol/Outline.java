@@ -3,6 +3,8 @@ package org.kindling.protocol;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.schema.LimitsSchema;
 
@@ -17,8 +19,10 @@ import org.kindling.protocol.schema.LimitsSchema;
 final class Outline {
     private final @Nullable Field[] fields;
 
-    private Outline(@Nullable Field[] fields) {
-        this.fields = fields;
+    /** @param byNumber all fields of the message */
+    Outline(NavigableMap<Integer, Field> byNumber) {
+        this.fields = new Field[byNumber.isEmpty() ? 1 : byNumber.lastKey() + 1];
+        byNumber.forEach((number, field) -> fields[number] = field);
     }
 
     /**
@@ -29,33 +33,30 @@ final class Outline {
      * @param packed the wire type of the numbers in a packed list, or −1
      * @param inside the outline of the nested message, or null
      */
-    private record Field(
-            int most, int wireType, int packed, @Nullable Outline inside) {}
+    record Field(
+            int most, int wireType, int packed, @Nullable Outline inside) {
+        static Field of(int most, WireFormat.FieldType type, boolean isPacked, @Nullable Outline inside) {
+            return isPacked
+                    ? new Field(most, WireFormat.WIRETYPE_LENGTH_DELIMITED, type.getWireType(), null)
+                    : new Field(most, type.getWireType(), -1, inside);
+        }
+    }
 
     /** The outline of a message type, nested types included; the schema has no recursive type. */
     static Outline of(Descriptor message) {
-        int last = message.getFields().stream()
-                .mapToInt(FieldDescriptor::getNumber)
-                .max()
-                .orElse(0);
-        @Nullable Field[] fields = new Field[last + 1];
+        NavigableMap<Integer, Field> fields = new TreeMap<>();
         for (FieldDescriptor field : message.getFields()) {
-            fields[field.getNumber()] = field(field);
+            fields.put(field.getNumber(), field(field));
         }
         return new Outline(fields);
     }
 
     private static Field field(FieldDescriptor field) {
-        int itemType = field.getLiteType().getWireType();
+
         Outline inside = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE ? of(field.getMessageType()) : null;
-        if (!field.isRepeated()) {
-            return new Field(1, itemType, -1, inside);
-        }
-        int most = field.getOptions().getExtension(LimitsSchema.most);
+        int most = field.isRepeated() ? field.getOptions().getExtension(LimitsSchema.most) : 1;
         Check.invariant(most > 0, "the repeated field %s has no size limit", field.getFullName());
-        return field.isPacked()
-                ? new Field(most, WireFormat.WIRETYPE_LENGTH_DELIMITED, itemType, null)
-                : new Field(most, itemType, -1, inside);
+        return Field.of(most, field.getLiteType(), field.isPacked(), inside);
     }
 
     /**

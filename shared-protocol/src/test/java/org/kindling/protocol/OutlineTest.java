@@ -6,6 +6,7 @@ import static org.kindling.protocol.MalformedAssert.assertRefused;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.message.Message;
+import org.kindling.protocol.schema.AnnounceSchema;
 import org.kindling.protocol.schema.IdentitySchema;
 import org.kindling.protocol.schema.LedgerSchema;
 import org.kindling.protocol.schema.LimitsSchema;
@@ -97,6 +99,24 @@ class OutlineTest {
             TRANSACTION.check(bytes);
         } else {
             assertRefused(Fault.valueOf(fault), () -> TRANSACTION.check(bytes));
+        }
+    }
+
+    @Test
+    void theDescriptorSetGivesTheSameOutlinesAsTheGeneratedClasses() throws Exception {
+        for (FileDescriptor file : List.of(
+                LedgerSchema.getDescriptor(),
+                IdentitySchema.getDescriptor(),
+                MessageSchema.getDescriptor(),
+                AnnounceSchema.getDescriptor())) {
+            for (Descriptor message : file.getMessageTypes()) {
+                Class<?> type = Class.forName(file.getOptions().getJavaPackage() + "." + message.getName());
+
+                assertThat(SchemaOutlines.of(type).orElseThrow())
+                        .as(message.getName())
+                        .usingRecursiveComparison()
+                        .isEqualTo(Outline.of(message));
+            }
         }
     }
 

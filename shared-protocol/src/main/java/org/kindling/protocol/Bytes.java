@@ -1,9 +1,6 @@
 package org.kindling.protocol;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -19,8 +16,6 @@ public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private static final int SHOWN_BYTES = 32;
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] value;
     /**
@@ -35,7 +30,12 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** A copy of the given bytes. */
     public static Bytes of(byte... bytes) {
-        return wrap(bytes.clone());
+        return wrap(copy(bytes));
+    }
+
+    /** Rationale: without the optimising compiler, {@code clone} is a call into the JVM. */
+    private static byte[] copy(byte[] bytes) {
+        return Arrays.copyOf(bytes, bytes.length);
     }
 
     /** Wraps the given array without a copy; the caller must not modify it afterwards. */
@@ -75,7 +75,10 @@ public final class Bytes implements Comparable<Bytes> {
      * @throws IndexOutOfBoundsException if fewer than four bytes remain
      */
     public int intAt(int position) {
-        return (int) INTS.get(value, position);
+        return value[position] << 24
+                | (value[position + 1] & 0xff) << 16
+                | (value[position + 2] & 0xff) << 8
+                | (value[position + 3] & 0xff);
     }
 
     /**
@@ -84,26 +87,21 @@ public final class Bytes implements Comparable<Bytes> {
      * @throws IndexOutOfBoundsException if fewer than eight bytes remain
      */
     public long longAt(int position) {
-        return (long) LONGS.get(value, position);
+        return (long) intAt(position) << Integer.SIZE | Integer.toUnsignedLong(intAt(position + Integer.BYTES));
     }
 
     /**
-     * The last four bytes as a big-endian number. Rationale: in a JVM without the optimising compiler this is several
-     * times as fast as {@link #intAt}.
+     * The last four bytes as a big-endian number.
      *
      * @throws IndexOutOfBoundsException if there are fewer than four bytes
      */
     public int lastInt() {
-        int end = value.length;
-        return value[end - 4] << 24
-                | (value[end - 3] & 0xff) << 16
-                | (value[end - 2] & 0xff) << 8
-                | (value[end - 1] & 0xff);
+        return intAt(value.length - Integer.BYTES);
     }
 
     /** A copy, which the caller may modify. */
     public byte[] toArray() {
-        return value.clone();
+        return copy(value);
     }
 
     /** The internal array, for encoders of this module that only read it. */
@@ -171,7 +169,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes that && Arrays.equals(value, that.value);
+        return this == other || other instanceof Bytes that && Arrays.equals(value, that.value);
     }
 
     /** Identical in every JVM, so that maps keyed by bytes iterate in the same order on every machine. */

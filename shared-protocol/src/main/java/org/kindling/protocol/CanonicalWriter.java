@@ -1,18 +1,18 @@
 package org.kindling.protocol;
 
 import com.google.protobuf.CodedOutputStream;
-import java.nio.ByteBuffer;
 
 /** Writes length-delimited protobuf fields whose contents are encoded already. */
 public final class CanonicalWriter {
     private static final int WIRE_TYPE_BITS = 3;
     private static final int LENGTH_DELIMITED = 2;
 
-    private final ByteBuffer out;
+    private final byte[] out;
+    private int position;
 
     /** @param size the sum of the {@link #size} of all fields */
     public CanonicalWriter(int size) {
-        this.out = ByteBuffer.allocate(size);
+        this.out = new byte[size];
     }
 
     /** The size of a field with a content of this size. */
@@ -25,7 +25,8 @@ public final class CanonicalWriter {
     /** Writes a field. */
     public CanonicalWriter field(int field, Bytes content) {
         start(field, content.size());
-        content.writeTo(out);
+        content.copyTo(out, position);
+        position += content.size();
         return this;
     }
 
@@ -39,15 +40,15 @@ public final class CanonicalWriter {
     private void varint(int value) {
         int rest = value;
         while (rest > 0x7f) {
-            out.put((byte) (rest | 0x80));
+            out[position++] = (byte) (rest | 0x80);
             rest >>>= 7;
         }
-        out.put((byte) rest);
+        out[position++] = (byte) rest;
     }
 
     /** The written bytes; all fields must be complete. */
     public byte[] array() {
-        Check.invariant(!out.hasRemaining(), "%s bytes are missing", out.remaining());
-        return out.array();
+        Check.invariant(position == out.length, "%s bytes are missing", out.length - position);
+        return out;
     }
 }

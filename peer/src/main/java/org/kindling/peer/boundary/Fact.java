@@ -186,10 +186,16 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
 
     /** Outcome of {@link Event.Submitted}. Accepted means LOGGED: on disk at this peer and sent to its links. */
     record SubmissionSettled(Token token, Hash transaction, Verdict verdict) implements Detail {
+        /** Without the description, which would be built for every transaction. */
+        @Override
+        public String verb() {
+            return "settled-submission";
+        }
+
         @Override
         public Description description() {
             return Description.of(
-                    "settled-submission",
+                    verb(),
                     Field.of("transaction", transaction),
                     Field.of("verdict", verdict),
                     Field.of("outcome", verdict.code()));

@@ -1,6 +1,7 @@
 package org.kindling.peer.core;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,8 @@ final class OwnTransactions {
     private static final int INCLUDED_MAX = 65_536;
     /** Upper bound for remembered dropped transactions; the oldest are removed first. */
     private static final int DROPPED_MAX = 4_096;
+
+    private static final int FILTER_BITS = 1 << 14;
 
     private static final List<Fault> TOO_EARLY =
             List.of(Fault.TOO_MANY_PENDING, Fault.NONCE_TOO_FAR, Fault.MEMPOOL_FULL);
@@ -98,16 +101,23 @@ final class OwnTransactions {
                 }
             }
         }
+        BitSet candidates = new BitSet(waiting.isEmpty() ? 0 : FILTER_BITS);
+        waiting.values().forEach(transaction -> candidates.set(filterBit(transaction)));
         List<Hash> found = new ArrayList<>();
         for (Block block : adopted) {
             for (Transaction transaction : block.transactions()) {
-                if (waiting.remove(transaction.id()) != null) {
+                if (candidates.get(filterBit(transaction)) && waiting.remove(transaction.id()) != null) {
                     found.add(transaction.id());
                 }
             }
         }
         included.addAll(found);
         return found;
+    }
+
+    /** Rationale: most transactions of a block were submitted elsewhere; their full ids need not be read. */
+    private static int filterBit(Transaction transaction) {
+        return (int) transaction.shortId() & (FILTER_BITS - 1);
     }
 
     /** Offers all waiting transactions to the mempool again, and drops those that can no longer be included. */

@@ -29,23 +29,36 @@ public final class MerkleTree {
         return leaves.isEmpty() ? Hash.sha256() : levels(leaves).root();
     }
 
+    /** The root over leaves that are 32-byte hashes, such as transaction ids. */
+    public static Hash rootOfHashes(List<Hash> leaves) {
+        byte[] nodes = new byte[leaves.size() * Hash.SIZE];
+        int count = 0;
+        for (Hash leaf : leaves) {
+            writeLeafHash(leaf, nodes, count++ * Hash.SIZE);
+        }
+        return rootOfLeafHashes(nodes);
+    }
+
+    /** Writes the {@link #leafHash} of a 32-byte leaf into an array, from this position on. */
+    public static void writeLeafHash(Hash leaf, byte[] out, int at) {
+        byte[] input = new byte[1 + Hash.SIZE];
+        leaf.bytes().copyTo(input, 1);
+        Hash.sha256(input, input.length, out, at);
+    }
+
     /**
-     * The root over leaves that are 32-byte hashes, such as transaction ids.
+     * The root over the concatenated hashes of all leaves; overwrites the array.
      *
      * <p>Rationale: every peer computes it for every block before it accepts the block. All nodes are therefore in one
      * array, where each level replaces the one below.
      */
-    public static Hash rootOfHashes(List<Hash> leaves) {
-        if (leaves.isEmpty()) {
+    public static Hash rootOfLeafHashes(byte[] nodes) {
+        Check.argument(nodes.length % Hash.SIZE == 0, "%s bytes are no multiple of %s", nodes.length, Hash.SIZE);
+        if (nodes.length == 0) {
             return Hash.sha256();
         }
-        byte[] nodes = new byte[leaves.size() * Hash.SIZE];
+        int count = nodes.length / Hash.SIZE;
         byte[] input = new byte[1 + 2 * Hash.SIZE];
-        int count = 0;
-        for (Hash leaf : leaves) {
-            leaf.bytes().copyTo(input, 1);
-            Hash.sha256(input, 1 + Hash.SIZE, nodes, count++ * Hash.SIZE);
-        }
         input[0] = NODE[0];
         while (count > 1) {
             int parents = 0;

@@ -1,5 +1,6 @@
 package org.kindling.protocol.crypto;
 
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 
@@ -46,5 +47,16 @@ public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
     @Override
     public String toString() {
         return hex();
+    }
+
+    /** Rationale: the generated method is slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PublicKey that && bytes.equals(that.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+        return bytes.hashCode();
     }
 }

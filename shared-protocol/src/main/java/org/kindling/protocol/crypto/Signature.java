@@ -1,5 +1,6 @@
 package org.kindling.protocol.crypto;
 
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 
@@ -41,5 +42,16 @@ public record Signature(Bytes bytes) {
     @Override
     public String toString() {
         return hex();
+    }
+
+    /** Rationale: the generated method is slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Signature that && bytes.equals(that.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+        return bytes.hashCode();
     }
 }

@@ -2,6 +2,7 @@ package org.kindling.protocol.identity;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
@@ -39,5 +40,16 @@ public record NetworkId(Hash hash) implements Comparable<NetworkId> {
     @Override
     public String toString() {
         return hash.shortHex();
+    }
+
+    /** Rationale: the generated method is slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NetworkId that && hash.equals(that.hash);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash.hashCode();
     }
 }

@@ -1,5 +1,6 @@
 package org.kindling.protocol.ledger;
 
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.ExactNumber;
 
 /**
@@ -13,5 +14,16 @@ public record Account(Amount balance, long nonce) {
 
     public Account {
         ExactNumber.require(nonce, "nonce");
+    }
+
+    /** Rationale: the generated method is slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Account that && nonce == that.nonce && balance.units() == that.balance.units();
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(balance.units()) + Long.hashCode(nonce);
     }
 }

@@ -20,14 +20,29 @@ public record Address(Bytes bytes) implements Comparable<Address> {
     /** The length of every address, in bytes. */
     public static final int SIZE = 20;
 
+    private static final RecentResults<Address> SHARED = new RecentResults<>(Address::new);
+    private static final RecentResults<Address> OF_KEY = new RecentResults<>(
+            key -> shared(Hash.tagged(Domain.ADDRESS, key.toArray()).bytes().slice(0, SIZE)));
+    private static final RecentResults<Hash> STATE_KEYS =
+            new RecentResults<>(address -> Hash.tagged(Domain.STATE_KEY, address.toArray()));
+
     public Address {
         Check.argument(bytes.size() == SIZE, "an address has %s bytes, not %s", SIZE, bytes.size());
     }
 
     /** The address controlled by this key. */
     public static Address of(PublicKey key) {
-        return new Address(
-                Hash.tagged(Domain.ADDRESS, key.bytes().toArray()).bytes().slice(0, SIZE));
+        return OF_KEY.of(key.bytes());
+    }
+
+    /** The address with these 20 bytes; usually the same object in all transactions of an active account. */
+    static Address shared(Bytes bytes) {
+        return SHARED.of(bytes);
+    }
+
+    /** The path in the state trie. Rationale: hashing makes it expensive to choose paths that unbalance the trie. */
+    public Hash stateKey() {
+        return STATE_KEYS.of(bytes);
     }
 
     /** The address as text: {@code prefix1…}. */

@@ -25,8 +25,11 @@ public final class Block {
         this.header = header;
         this.transactions = List.copyOf(transactions);
         this.votes = votes;
-        this.sizeBytes =
-                this.transactions.stream().mapToInt(Transaction::sizeBytes).sum();
+        int bytes = 0;
+        for (Transaction transaction : this.transactions) {
+            bytes += transaction.sizeBytes();
+        }
+        this.sizeBytes = bytes;
     }
 
     /** A block without votes and evidence. */
@@ -69,8 +72,12 @@ public final class Block {
 
     /** The RFC 9162 root over the ids of these transactions. */
     public static Hash transactionRoot(List<Transaction> transactions) {
-        return MerkleTree.rootOfHashes(
-                transactions.stream().map(Transaction::id).toList());
+        byte[] leaves = new byte[transactions.size() * Hash.SIZE];
+        int count = 0;
+        for (Transaction transaction : transactions) {
+            transaction.writeLeafHash(leaves, count++ * Hash.SIZE);
+        }
+        return MerkleTree.rootOfLeafHashes(leaves);
     }
 
     /** The total size of the transactions' canonical encodings, which {@link #BYTES_MAX} limits. */

@@ -1,5 +1,6 @@
 package org.kindling.protocol.ledger;
 
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.crypto.Hash;
 
 /**
@@ -20,5 +21,16 @@ public record Checkpoint(Slot slot, Hash block) {
     @Override
     public String toString() {
         return slot + "/" + block.shortHex();
+    }
+
+    /** Rationale: the generated method is slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Checkpoint that && slot.compareTo(that.slot) == 0 && block.equals(that.block);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(slot.value()) + block.hashCode();
     }
 }

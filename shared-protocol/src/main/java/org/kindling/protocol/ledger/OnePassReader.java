@@ -25,7 +25,9 @@ import org.kindling.protocol.schema.TransferMessage;
  */
 public final class OnePassReader {
     /** The network of the latest transaction, which all others on this peer share. */
-    private static volatile Bytes latestNetwork = Hash.ZERO.bytes();
+    private static volatile NetworkId latestNetwork = new NetworkId(Hash.ZERO);
+
+    private static final RecentResults<PublicKey> SENDERS = new RecentResults<>(PublicKey::new);
 
     private OnePassReader() {}
 
@@ -48,24 +50,27 @@ public final class OnePassReader {
     }
 
     private static TransactionBody body(CanonicalCursor in) {
-        Bytes network = in.bytes(TransactionBodyMessage.NETWORK_FIELD_NUMBER, latestNetwork);
-        latestNetwork = network;
+        NetworkId network = network(in);
         long branch = in.number(TransactionBodyMessage.BRANCH_FIELD_NUMBER);
         CanonicalCursor.expect(branch <= Integer.MAX_VALUE);
-        PublicKey sender = new PublicKey(in.bytes(TransactionBodyMessage.SENDER_FIELD_NUMBER, PublicKey.SIZE));
+        PublicKey sender = SENDERS.of(in.bytes(TransactionBodyMessage.SENDER_FIELD_NUMBER, PublicKey.SIZE));
         long nonce = in.number(TransactionBodyMessage.NONCE_FIELD_NUMBER);
         long fee = in.number(TransactionBodyMessage.FEE_FIELD_NUMBER);
         long expiry = in.number(TransactionBodyMessage.EXPIRY_FIELD_NUMBER);
         Payload payload = payload(in);
         in.end();
-        return new TransactionBody(
-                new NetworkId(new Hash(network)),
-                (int) branch,
-                sender,
-                nonce,
-                Amount.of(fee),
-                Height.of(expiry),
-                payload);
+        return new TransactionBody(network, (int) branch, sender, nonce, Amount.of(fee), Height.of(expiry), payload);
+    }
+
+    private static NetworkId network(CanonicalCursor in) {
+        NetworkId network = latestNetwork;
+        Bytes read = in.bytes(
+                TransactionBodyMessage.NETWORK_FIELD_NUMBER, network.hash().bytes());
+        if (!read.equals(network.hash().bytes())) {
+            network = new NetworkId(new Hash(read));
+            latestNetwork = network;
+        }
+        return network;
     }
 
     private static Payload payload(CanonicalCursor in) {
@@ -84,7 +89,7 @@ public final class OnePassReader {
         while (in.hasMore()) {
             CanonicalCursor.expect(payments.size() < Payload.Transfer.PAYMENTS_MAX);
             CanonicalCursor payment = in.nested(TransferMessage.PAYMENTS_FIELD_NUMBER);
-            Address to = new Address(payment.bytes(PaymentMessage.TO_FIELD_NUMBER, Address.SIZE));
+            Address to = Address.shared(payment.bytes(PaymentMessage.TO_FIELD_NUMBER, Address.SIZE));
             payments.add(new Payment(to, Amount.of(payment.number(PaymentMessage.AMOUNT_FIELD_NUMBER))));
             payment.end();
         }

@@ -3,6 +3,7 @@ package org.kindling.protocol.ledger;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.MerkleTree;
 import org.kindling.protocol.crypto.Signature;
 
 /**
@@ -16,6 +17,8 @@ public final class Transaction {
     private final TransactionBody body;
     private final Signature signature;
     private final Bytes encoded;
+    /** Rationale for this copy and {@link #shortId}: passes over a block then read one object per transaction. */
+    private final int sizeBytes;
     /** Contains the encoded body, from and to these positions. */
     private final byte[] source;
 
@@ -23,6 +26,10 @@ public final class Transaction {
     private final int bodyTo;
     /** Computed on first use, because a block that is only passed on needs no ids. */
     private volatile @Nullable Hash id;
+    /** Written before {@link #id}. */
+    private long shortId;
+    /** Its hash as a leaf of a block's Merkle tree, after {@link #prepareForBlock}. */
+    private volatile byte @Nullable [] leafHash;
     /** Computed on first use, because not every reader of a transaction needs it. */
     private volatile @Nullable Address sender;
 
@@ -47,6 +54,7 @@ public final class Transaction {
         this.body = body;
         this.signature = signature;
         this.encoded = encoded;
+        this.sizeBytes = encoded.size();
         this.source = source;
         this.bodyFrom = bodyFrom;
         this.bodyTo = bodyTo;
@@ -67,9 +75,31 @@ public final class Transaction {
         Hash known = id;
         if (known == null) {
             known = LedgerCodec.transactionId(source, bodyFrom, bodyTo);
+            shortId = known.bytes().longAt(0);
             id = known;
         }
         return known;
+    }
+
+    /** The first eight bytes of the id, big-endian, which name it in a compact block. */
+    public long shortId() {
+        return id == null ? id().bytes().longAt(0) : shortId;
+    }
+
+    /** Computes its part of a block's transaction root now, so that a new block does not wait for that. */
+    public void prepareForBlock() {
+        byte[] hash = new byte[Hash.SIZE];
+        writeLeafHash(hash, 0);
+        leafHash = hash;
+    }
+
+    void writeLeafHash(byte[] out, int at) {
+        byte[] known = leafHash;
+        if (known == null) {
+            MerkleTree.writeLeafHash(id(), out, at);
+        } else {
+            System.arraycopy(known, 0, out, at, Hash.SIZE);
+        }
     }
 
     /** The sender's address. */
@@ -89,7 +119,7 @@ public final class Transaction {
 
     /** The length of the canonical encoding. */
     public int sizeBytes() {
-        return encoded.size();
+        return sizeBytes;
     }
 
     /** The units that leave the sender's account: payments and fee. */

@@ -15,6 +15,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.MerkleTree;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.schema.PaymentMessage;
 import org.kindling.protocol.schema.TransactionBodyMessage;
@@ -41,6 +42,32 @@ class TransactionTest {
 
         assertThat(other.id()).isEqualTo(transaction.id());
         assertThat(other).isNotEqualTo(transaction);
+    }
+
+    @Test
+    void theRootOfABlockDoesNotDependOnWhichTransactionsArePrepared() {
+        List<Transaction> transactions = List.of(Samples.transfer(0), Samples.transfer(1), Samples.transfer(2));
+        Hash root = MerkleTree.root(transactions.stream()
+                .map(transaction -> transaction.id().bytes())
+                .toList());
+
+        for (Transaction transaction : transactions) {
+            assertThat(Block.transactionRoot(transactions)).isEqualTo(root);
+            transaction.prepareForBlock();
+        }
+
+        assertThat(Block.transactionRoot(transactions)).isEqualTo(root);
+    }
+
+    @Test
+    void theShortIdIsTheBeginningOfTheId() {
+        Transaction transaction = Samples.transfer(0);
+
+        long beforeTheIdIsKnown = transaction.shortId();
+
+        assertThat(transaction.shortId())
+                .isEqualTo(beforeTheIdIsKnown)
+                .isEqualTo(Long.parseUnsignedLong(transaction.id().hex().substring(0, 16), 16));
     }
 
     @Test

@@ -11,7 +11,6 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.message.Message;
 
 /**
  * Checks everything in a body that does not depend on the state: transaction and vote roots, limits, repeated
@@ -82,7 +81,7 @@ record CheckBody(Block block, List<Transaction> unverified) implements Computati
     private static boolean hasDuplicates(List<Transaction> transactions) {
         long[] shortIds = new long[transactions.size()];
         for (int i = 0; i < shortIds.length; i++) {
-            shortIds[i] = Message.CompactBlock.shortId(transactions.get(i).id());
+            shortIds[i] = transactions.get(i).shortId();
         }
         Arrays.sort(shortIds);
         for (int i = 1; i < shortIds.length; i++) {

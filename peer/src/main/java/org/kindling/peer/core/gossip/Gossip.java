@@ -259,9 +259,10 @@ public final class Gossip {
         if (block.transactions().size() * Long.BYTES < limits.dontWantBytes()) {
             return;
         }
+        Message message = new Message.IDontWant(List.of(block.id()));
         for (GossipLink member : mesh.members()) {
             if (member.lacksBlock(block.id())) {
-                out.send(member.link(), new Message.IDontWant(List.of(block.id())));
+                out.send(member.link(), message);
             }
         }
     }
@@ -290,7 +291,7 @@ public final class Gossip {
     private static Message.CompactBlock compact(Block block) {
         List<Long> shortIds = new ArrayList<>(block.transactions().size());
         for (Transaction transaction : block.transactions()) {
-            shortIds.add(Message.CompactBlock.shortId(transaction.id()));
+            shortIds.add(transaction.shortId());
         }
         return new Message.CompactBlock(block.header(), shortIds, block.votes());
     }
@@ -299,7 +300,8 @@ public final class Gossip {
 
     /** Sends an own vote, whose record is on disk, to every link. */
     public void publish(Vote own, Outbox out) {
-        mesh.all().forEach(gossipLink -> out.send(gossipLink.link(), new Message.Votes(List.of(own))));
+        Message message = new Message.Votes(List.of(own));
+        mesh.all().forEach(gossipLink -> out.send(gossipLink.link(), message));
     }
 
     /** Relays new votes to the mesh, batched with others that arrive at about the same time. */

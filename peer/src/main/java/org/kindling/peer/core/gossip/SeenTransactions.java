@@ -63,8 +63,10 @@ final class SeenTransactions {
         if (started.inCheck.contains(copy.signature())) {
             return false;
         }
-        started.inCheck = Stream.concat(started.inCheck.stream(), Stream.of(copy.signature()))
-                .toList();
+        started.inCheck = started.inCheck.isEmpty()
+                ? List.of(copy.signature())
+                : Stream.concat(started.inCheck.stream(), Stream.of(copy.signature()))
+                        .toList();
         return true;
     }
 

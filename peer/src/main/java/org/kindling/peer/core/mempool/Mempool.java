@@ -50,7 +50,7 @@ public final class Mempool {
     private final PayloadRules payloads;
     private final Limits.Mempool limits;
     private final Map<Hash, WaitingTransaction> byId = new LinkedHashMap<>();
-    private final Map<Long, WaitingTransaction> byShortId = new LinkedHashMap<>();
+    private final Map<Long, Transaction> byShortId = new LinkedHashMap<>();
     private final Map<Address, SenderQueue> bySender = new LinkedHashMap<>();
     private final TreeMap<MempoolPage.Position, WaitingTransaction> byFee = new TreeMap<>();
     private long bytes;
@@ -184,10 +184,10 @@ public final class Mempool {
      * not possible.
      */
     private List<WaitingTransaction> evictionsFor(WaitingTransaction entry) {
-        Set<WaitingTransaction> evicted = new LinkedHashSet<>();
         if (fits(entry, List.of())) {
             return List.of();
         }
+        Set<WaitingTransaction> evicted = new LinkedHashSet<>();
         for (WaitingTransaction cheapest : byFee.descendingMap().values()) {
             if (fits(entry, evicted) || cheapest.feeRate() >= entry.feeRate()) {
                 break;
@@ -252,29 +252,24 @@ public final class Mempool {
         return restored;
     }
 
-    /** Without abandoned blocks only senders can have invalid transactions: all others have gained at most. */
+    /**
+     * Removes included transactions, whose nonces are used now. Without abandoned blocks only senders can have invalid
+     * transactions: all others have gained at most.
+     */
     private void included(List<Block> adopted, StateTrie state) {
-        Set<Address> senders = new LinkedHashSet<>();
-        List<WaitingTransaction> included = new ArrayList<>();
+        long count = 0;
         for (Block block : adopted) {
-            for (Transaction transaction : block.transactions()) {
-                WaitingTransaction waiting = byId.remove(transaction.id());
-                if (waiting != null) {
-                    included.add(waiting);
-                }
-                senders.add(transaction.sender());
-            }
+            count += block.transactions().size();
         }
-        if (included.size() > byId.size()) {
-            insertAllAgain();
-        } else {
-            included.forEach(this::detach);
+        if (2 * count > byId.size()) {
+            keepValid(state);
+            return;
         }
-        for (Address sender : senders) {
-            if (bySender.containsKey(sender)) {
-                removeInvalid(sender, state.account(sender));
-            }
+        Set<Address> senders = new LinkedHashSet<>();
+        for (Block block : adopted) {
+            block.transactions().forEach(transaction -> senders.add(transaction.sender()));
         }
+        senders.forEach(sender -> removeInvalid(sender, state.account(sender)));
     }
 
     /**
@@ -341,7 +336,7 @@ public final class Mempool {
 
     /** Finds a transaction by the first eight bytes of its id, as used in compact blocks. */
     public Optional<Transaction> findShort(long shortId) {
-        return Optional.ofNullable(byShortId.get(shortId)).map(WaitingTransaction::transaction);
+        return Optional.ofNullable(byShortId.get(shortId));
     }
 
     /** The next free nonce of this sender: after all its waiting transactions without a gap. */
@@ -417,12 +412,13 @@ public final class Mempool {
     }
 
     private Optional<WaitingTransaction> rival(Address sender, long nonce) {
-        return Optional.ofNullable(bySender.get(sender)).flatMap(queue -> queue.at(nonce));
+        SenderQueue queue = bySender.get(sender);
+        return queue == null ? Optional.empty() : queue.at(nonce);
     }
 
     private void insert(WaitingTransaction waiting) {
         byId.put(waiting.id(), waiting);
-        byShortId.putIfAbsent(waiting.shortId(), waiting);
+        byShortId.putIfAbsent(waiting.shortId(), waiting.transaction());
         queue(waiting.sender()).put(waiting);
         byFee.put(waiting.position(), waiting);
         bytes += waiting.sizeBytes();
@@ -430,9 +426,10 @@ public final class Mempool {
         changes++;
     }
 
-    /** Faster than {@link #detach} for each of many: a block usually includes most of what waits. */
-    private void insertAllAgain() {
-        List<WaitingTransaction> left = List.copyOf(byId.values());
+    /** Fills the pool anew. Rationale: a block usually includes most of what waits, and none of that is read here. */
+    private void keepValid(StateTrie state) {
+        List<WaitingTransaction> left = new ArrayList<>();
+        bySender.forEach((sender, queue) -> left.addAll(queue.validFor(state.account(sender))));
         byId.clear();
         byShortId.clear();
         bySender.clear();
@@ -445,12 +442,8 @@ public final class Mempool {
 
     private void remove(WaitingTransaction waiting) {
         byId.remove(waiting.id());
-        detach(waiting);
-    }
 
-    /** Removes a transaction from all collections but {@link #byId}. */
-    private void detach(WaitingTransaction waiting) {
-        byShortId.remove(waiting.shortId(), waiting);
+        byShortId.remove(waiting.shortId(), waiting.transaction());
         SenderQueue queue = queue(waiting.sender());
         queue.remove(waiting);
         if (queue.isEmpty()) {

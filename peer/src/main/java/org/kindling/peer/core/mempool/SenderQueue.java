@@ -63,20 +63,31 @@ final class SenderQueue {
 
     /** Transactions that are invalid for this account: used nonces, and those beyond its balance. */
     List<WaitingTransaction> invalidFor(Account account) {
-        long left = account.balance().units();
-        boolean isExhausted = false;
-        List<WaitingTransaction> invalid = new ArrayList<>();
-        for (WaitingTransaction waiting : byNonce.values()) {
-            boolean isUsed = waiting.nonce() < account.nonce();
-            if (!isUsed) {
-                isExhausted = isExhausted || waiting.cost().units() > left;
-                left -= isExhausted ? 0 : waiting.cost().units();
-            }
-            if (isUsed || isExhausted) {
-                invalid.add(waiting);
-            }
-        }
+        List<WaitingTransaction> invalid =
+                new ArrayList<>(byNonce.headMap(account.nonce()).values());
+        List<WaitingTransaction> valid = validFor(account);
+        invalid.addAll(after(
+                valid.isEmpty()
+                        ? account.nonce() - 1
+                        : valid.get(valid.size() - 1).nonce()));
         return invalid;
+    }
+
+    /** Transactions with unused nonces, as far as the balance of this account covers them. */
+    List<WaitingTransaction> validFor(Account account) {
+        if (endsBefore(account.nonce())) {
+            return List.of();
+        }
+        long left = account.balance().units();
+        List<WaitingTransaction> valid = new ArrayList<>();
+        for (WaitingTransaction waiting : byNonce.tailMap(account.nonce()).values()) {
+            left -= waiting.cost().units();
+            if (left < 0) {
+                break;
+            }
+            valid.add(waiting);
+        }
+        return valid;
     }
 
     /** The first free nonce from {@code from} on. */

@@ -6,7 +6,6 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.message.Message;
 
 /**
  * A waiting transaction with frequently used derived values.
@@ -39,7 +38,7 @@ record WaitingTransaction(Transaction transaction, Address sender, Amount cost, 
     }
 
     long shortId() {
-        return Message.CompactBlock.shortId(transaction.id());
+        return transaction.shortId();
     }
 
     long nonce() {

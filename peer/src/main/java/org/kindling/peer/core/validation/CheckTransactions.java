@@ -19,6 +19,7 @@ public record CheckTransactions(List<Transaction> transactions) implements Compu
         List<Transaction> forged = new ArrayList<>();
         for (Transaction transaction : transactions) {
             if (VerifiedTransaction.isTrulySigned(transaction, rule)) {
+                transaction.prepareForBlock();
                 verified.add(new VerifiedTransaction(transaction));
             } else {
                 forged.add(transaction);

@@ -267,6 +267,25 @@ final class MempoolTest {
     }
 
     @Test
+    void aBlockWithMostOfThePoolLeavesOnlyWhatIsStillValid() {
+        BlockFixture ledger = new BlockFixture();
+        Transaction first = pay(ALICE, 0, BOB, 5);
+        Transaction second = pay(ALICE, 1, BOB, 5);
+        Transaction behindAGap = pay(ALICE, 3, BOB, 5);
+        Transaction rival = pay(BOB, 0, CAROL, 5);
+        Transaction unaffordable = pay(BOB, 1, CAROL, 600_000);
+        List.of(first, second, behindAGap, rival, unaffordable).forEach(this::add);
+        Block block = ledger.next(ledger.genesis(), first, second, transfer(BOB, 0, 10, ALICE, 500_000));
+
+        pool.chainMoved(List.of(block), List.of(), ledger.stateAfter(block), Height.of(2));
+
+        assertThat(pool.list(9)).containsExactly(behindAGap);
+        assertThat(pool.bytes()).isEqualTo(behindAGap.sizeBytes());
+        assertThat(pool.findShort(behindAGap.shortId())).contains(behindAGap);
+        assertThat(pool.findShort(first.shortId())).isEmpty();
+    }
+
+    @Test
     void transactionsOnlyInAnAbandonedBlockAreRestored() {
         BlockFixture ledger = new BlockFixture();
         Transaction lost = pay(ALICE, 0, BOB, 5);

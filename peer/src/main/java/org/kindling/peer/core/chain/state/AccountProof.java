@@ -33,7 +33,7 @@ public record AccountProof(List<Hash> siblings, List<Entry> end) {
      *     the proof is invalid
      */
     public Optional<Account> verify(Hash root, Address address) {
-        Hash key = TrieLeaf.key(address);
+        Hash key = address.stateKey();
         if (!isEndOnPathOf(key) || !rootAbove(key).equals(root)) {
             return Optional.empty();
         }
@@ -43,7 +43,7 @@ public record AccountProof(List<Hash> siblings, List<Entry> end) {
 
     private boolean isEndOnPathOf(Hash key) {
         for (Entry entry : end) {
-            Hash other = TrieLeaf.key(entry.address());
+            Hash other = entry.address().stateKey();
             for (int depth = 0; depth < siblings.size(); depth++) {
                 if (TrieNode.bit(key, depth) != TrieNode.bit(other, depth)) {
                     return false;

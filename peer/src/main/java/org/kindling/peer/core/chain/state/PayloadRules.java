@@ -25,7 +25,8 @@ public final class PayloadRules {
      * @param accounts the accounts before the transaction
      */
     public Optional<Fault> fault(Function<Address, Account> accounts, Transaction transaction, Height height) {
-        return members.fault(accounts, transaction, height).or(() -> staking.fault(accounts, transaction, height));
+        Optional<Fault> fault = members.fault(accounts, transaction, height);
+        return fault.isPresent() ? fault : staking.fault(accounts, transaction, height);
     }
 
     /** Applies a transaction without faults whose cost is already debited. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -13,6 +14,7 @@ import org.kindling.protocol.ledger.Amount;
 final class StateChanges {
     private final StateTrie before;
     private final Map<Address, Entry> entries = new LinkedHashMap<>();
+    private final Function<Address, Account> accounts = this::account;
 
     /** An account that was read or changed; its key is computed once. */
     private static final class Entry {
@@ -24,6 +26,11 @@ final class StateChanges {
             this.key = key;
             this.account = account;
         }
+
+        void set(Account changed) {
+            account = changed;
+            isChanged = true;
+        }
     }
 
     StateChanges(StateTrie before) {
@@ -34,10 +41,15 @@ final class StateChanges {
         return entry(address).account;
     }
 
+    /** {@link #account} as a function, created once for all transactions of the block. */
+    Function<Address, Account> accounts() {
+        return accounts;
+    }
+
     private Entry entry(Address address) {
         Entry entry = entries.get(address);
         if (entry == null) {
-            Hash key = TrieLeaf.key(address);
+            Hash key = address.stateKey();
             entry = new Entry(key, before.account(key));
             entries.put(address, entry);
         }
@@ -45,15 +57,13 @@ final class StateChanges {
     }
 
     void put(Address address, Account account) {
-        Entry entry = entry(address);
-        entry.account = account;
-        entry.isChanged = true;
+        entry(address).set(account);
     }
 
     /** Adds existing units, so the balance stays below the supply. */
     void credit(Address address, Amount amount) {
-        Account account = account(address);
-        put(address, new Account(account.balance().plus(amount), account.nonce()));
+        Entry entry = entry(address);
+        entry.set(new Account(entry.account.balance().plus(amount), entry.account.nonce()));
     }
 
     /** Removes units that the account has. */

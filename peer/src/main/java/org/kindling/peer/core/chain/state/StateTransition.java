@@ -128,7 +128,7 @@ public final class StateTransition {
         if (nonce != account.nonce()) {
             return Optional.of(nonce < account.nonce() ? Fault.NONCE_USED : Fault.NONCE_TOO_FAR);
         }
-        fault = payloads.fault(changes::account, transaction, height);
+        fault = payloads.fault(changes.accounts(), transaction, height);
         if (fault.isPresent()) {
             return fault;
         }

@@ -54,7 +54,7 @@ public final class StateTrie implements StateImage {
 
     @Override
     public Account account(Address address) {
-        return account(TrieLeaf.key(address));
+        return account(address.stateKey());
     }
 
     /** @param key hashed address */
@@ -87,7 +87,7 @@ public final class StateTrie implements StateImage {
 
     /** Merkle proof of the account of this address, or of its absence. */
     public AccountProof proof(Address address) {
-        Hash key = TrieLeaf.key(address);
+        Hash key = address.stateKey();
         List<Hash> siblings = new ArrayList<>();
         TrieNode node = top;
         for (int depth = 0; node instanceof TrieBranch branch; depth++) {

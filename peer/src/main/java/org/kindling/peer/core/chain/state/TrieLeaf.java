@@ -16,18 +16,13 @@ final class TrieLeaf extends TrieNode {
     private final Account account;
 
     TrieLeaf(Address address, Account account) {
-        this(key(address), address, account);
+        this(address.stateKey(), address, account);
     }
 
     TrieLeaf(Hash key, Address address, Account account) {
         this.key = key;
         this.address = address;
         this.account = account;
-    }
-
-    /** The path of an address. Rationale: hashing makes it expensive to choose paths that unbalance the trie. */
-    static Hash key(Address address) {
-        return Hash.tagged(Domain.STATE_KEY, address.bytes().toArray());
     }
 
     Hash key() {

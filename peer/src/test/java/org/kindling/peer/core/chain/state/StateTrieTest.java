@@ -116,7 +116,7 @@ final class StateTrieTest {
         Map<Address, Account> visited = new LinkedHashMap<>();
 
         state.forEach((address, account) -> {
-            keys.add(TrieLeaf.key(address));
+            keys.add(address.stateKey());
             visited.put(address, account);
         });
 

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -19,6 +20,9 @@ final class AddressWatch {
     private static final long INTERVAL_MILLIS = 2_000;
 
     private final Vertx vertx;
+    /** Rationale: periodic work would start every thread of the default pool. */
+    private final WorkerExecutor worker;
+
     private final Callable<Set<InetAddress>> addresses;
     private final Consumer<Set<InetAddress>> onChange;
     private Set<InetAddress> known = Set.of();
@@ -27,6 +31,7 @@ final class AddressWatch {
     /** @param onChange receives the addresses that this machine has lost; there are none if it only got new ones */
     AddressWatch(Vertx vertx, Callable<Set<InetAddress>> addresses, Consumer<Set<InetAddress>> onChange) {
         this.vertx = vertx;
+        this.worker = vertx.createSharedWorkerExecutor("kindling-addresses", 1);
         this.addresses = addresses;
         this.onChange = onChange;
     }
@@ -39,7 +44,7 @@ final class AddressWatch {
     }
 
     void start() {
-        vertx.executeBlocking(addresses, false).onComplete(first -> {
+        worker.executeBlocking(addresses, false).onComplete(first -> {
             known = first.succeeded() ? first.result() : known;
             lookLater();
         });
@@ -48,7 +53,7 @@ final class AddressWatch {
     private void lookLater() {
         if (!isStopped) {
             vertx.timer(INTERVAL_MILLIS)
-                    .compose(due -> vertx.executeBlocking(addresses, false))
+                    .compose(due -> worker.executeBlocking(addresses, false))
                     .onSuccess(this::compare)
                     .onComplete(looked -> lookLater());
         }

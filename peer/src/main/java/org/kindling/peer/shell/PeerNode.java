@@ -323,7 +323,7 @@ public final class PeerNode implements PeerAccess {
     void start(Peer core, PeerOptions options) {
         isMining = options.production().makesBlocks(openFolder.spec().rules());
         loop.start(core);
-        signerRecorder = SignerRecorder.start(facilities.vertx(), options, core.view());
+        signerRecorder = SignerRecorder.start(facilities, options, core.view());
         if (options.production().isTakingOver()) {
             LOG.warn("{} {}", node.shortHex(), Production.TAKEN_OVER);
         } else if (options.production().isOn() && core.view().ownValidator().hasTwin()) {

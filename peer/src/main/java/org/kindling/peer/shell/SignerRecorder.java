@@ -5,6 +5,8 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
@@ -24,6 +26,7 @@ final class SignerRecorder {
     private static final long INTERVAL_MILLIS = 3_000;
 
     private final Vertx vertx;
+    private final Executor disks;
     private final Path file;
     private final Path folder;
     private final PeerView peer;
@@ -31,8 +34,9 @@ final class SignerRecorder {
     private @Nullable LastSigned recorded;
     private Future<Void> writing = Future.succeededFuture();
 
-    private SignerRecorder(Vertx vertx, Path file, Path folder, PeerView peer) {
-        this.vertx = vertx;
+    private SignerRecorder(Facilities facilities, Path file, Path folder, PeerView peer) {
+        this.vertx = facilities.vertx();
+        this.disks = facilities.workers().disks();
         this.file = file;
         this.folder = folder.toAbsolutePath();
         this.peer = peer;
@@ -40,10 +44,10 @@ final class SignerRecorder {
     }
 
     /** Starts to record the signatures of this peer; empty if its options name no file. */
-    static Optional<SignerRecorder> start(Vertx vertx, PeerOptions options, PeerView peer) {
+    static Optional<SignerRecorder> start(Facilities facilities, PeerOptions options, PeerView peer) {
         Optional<SignerRecorder> recorder = options.production()
                 .signerRecord()
-                .map(file -> new SignerRecorder(vertx, file, options.folder(), peer));
+                .map(file -> new SignerRecorder(facilities, file, options.folder(), peer));
         recorder.ifPresent(started -> started.update(options.production().isTakingOver()));
         return recorder;
     }
@@ -58,12 +62,8 @@ final class SignerRecorder {
         recorded = own.signed();
         Optional<LastSigned> slots = Optional.of(own.signed()).filter(signed -> !signed.equals(LastSigned.NOTHING));
         SignerRecord record = new SignerRecord(peer.network().hex(), peer.node().hex(), folder.toString(), slots);
-        writing = writing.transform(before -> vertx.executeBlocking(
-                () -> {
-                    write(record);
-                    return null;
-                },
-                false));
+        writing = writing.transform(before -> Future.fromCompletionStage(
+                CompletableFuture.runAsync(() -> write(record), disks), vertx.getOrCreateContext()));
     }
 
     private void write(SignerRecord record) {

@@ -31,13 +31,13 @@ public final class Workers implements AutoCloseable {
     private final ExecutorService urgent;
     private final TwoPriorityQueue<Runnable> urgentTasks = new TwoPriorityQueue<>();
     private final ExecutorService miner;
-    private final ExecutorService disks;
+    private final ElasticPool disks;
     private final ExecutorService background;
 
     private Workers(int cores) {
         urgent = pool("kindling-worker", cores, Thread.NORM_PRIORITY);
         miner = pool("kindling-miner", 1, Thread.MIN_PRIORITY);
-        disks = pool("kindling-disk", DISK_THREADS_MAX, Thread.NORM_PRIORITY);
+        disks = new ElasticPool(DISK_THREADS_MAX, named("kindling-disk", Thread.NORM_PRIORITY));
         background = pool("kindling-background", 1, Thread.MIN_PRIORITY);
     }
 

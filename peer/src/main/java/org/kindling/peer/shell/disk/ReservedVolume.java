@@ -19,6 +19,8 @@ import org.mapdb.volume.ByteBufferVol;
  */
 final class ReservedVolume extends ByteBufferVol {
     private static final int SLICE_SHIFT = 20;
+    /** Rationale: Linux caches and maps the bytes of one write as a whole, and the JVM keeps a buffer of its size. */
+    private static final int ZEROS_BYTES = 32 * 1024;
 
     private final Path path;
     private final FileChannel channel;
@@ -54,7 +56,7 @@ final class ReservedVolume extends ByteBufferVol {
             ByteBuffer[] grown = Arrays.copyOf(slices, needed);
             for (int slice = slices.length; slice < needed; slice++) {
                 long start = (long) slice << SLICE_SHIFT;
-                reserve(start + sliceSize);
+                writeZeros(channel.size(), start + sliceSize);
                 grown[slice] = channel.map(FileChannel.MapMode.READ_WRITE, start, sliceSize);
             }
             slices = grown;
@@ -65,11 +67,25 @@ final class ReservedVolume extends ByteBufferVol {
         }
     }
 
-    /** Writes zeros up to this length. */
-    private void reserve(long length) throws IOException {
-        long end = channel.size();
-        while (end < length) {
-            end += channel.write(ByteBuffer.allocate(Math.toIntExact(Math.min(sliceSize, length - end))), end);
+    private void writeZeros(long from, long to) throws IOException {
+        ByteBuffer zeros = ByteBuffer.allocate(ZEROS_BYTES);
+        long at = from;
+        while (at < to) {
+            at += channel.write(zeros.clear().limit((int) Math.min(ZEROS_BYTES, to - at)), at);
+        }
+    }
+
+    /** Clears large ranges through the file, so that pages that are never used are not mapped. */
+    @Override
+    public void clear(long from, long to) {
+        if (to - from < ZEROS_BYTES) {
+            super.clear(from, to);
+            return;
+        }
+        try {
+            writeZeros(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -51,7 +51,7 @@ final class Routes {
                 options.origins(),
                 options.token(),
                 "the file api.token in the peer's data directory");
-        this.metrics = new Metrics(peer);
+        this.metrics = new Metrics(vertx, peer);
         this.events = new EventStream(vertx, peer, loop, connections::listens);
         this.activity = new ActivityRecorder(vertx, peer);
         this.finalityTimes = new FinalityTimes(peer);

@@ -1,0 +1,131 @@
+package org.kindling.peer.shell.api;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToDoubleFunction;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.PeerAccess;
+
+/**
+ * The meters behind {@link Metrics}: a counter of facts by verb, and gauges of the peer's state.
+ *
+ * <p>The verb is the only label. Rationale: their number is fixed, so remote peers cannot inflate it.
+ */
+final class Meters {
+    private static final long TIMEOUT_SECONDS = 5;
+
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PeerAccess peer;
+    private final Map<String, AtomicLong> facts;
+    private final AtomicLong height = gauge("kindling.chain.height", "height of the best chain");
+    private final AtomicLong target = gauge("kindling.chain.target", "height of the heaviest header chain");
+    private final AtomicLong finalised = gauge("kindling.chain.final", "height up to which the chain is final");
+    private final AtomicLong justified = gauge("kindling.chain.justified", "height up to which the chain is justified");
+    private final AtomicLong stalled =
+            gauge("kindling.finality.stalled", "1 while no further blocks become final, else 0");
+    private final AtomicLong indexed =
+            gauge("kindling.index.height", "height up to which transactions and account histories are indexed");
+    private final AtomicLong links = gauge("kindling.links", "established links");
+    private final AtomicLong mempool = gauge("kindling.mempool.transactions", "pending transactions");
+    private final AtomicLong known = gauge("kindling.discovery.known", "peers in the address book");
+    private final Set<String> registeredVerbs = ConcurrentHashMap.newKeySet();
+    private final AtomicLong calls = new AtomicLong();
+    private final AtomicLong needed = new AtomicLong();
+
+    /** @param facts number of facts by verb; the caller keeps it up to date */
+    Meters(PeerAccess peer, Map<String, AtomicLong> facts) {
+        this.facts = facts;
+        this.peer = peer;
+        counter("kindling.discovery.tracker.calls", calls, AtomicLong::get, "announces to trackers");
+        counter(
+                "kindling.discovery.tracker.calls.needed",
+                needed,
+                AtomicLong::get,
+                "announces to trackers because there was no other source of peers");
+        counter(
+                "kindling.gossip.dropped",
+                peer,
+                access -> access.vitals().gossipDropped(),
+                "messages dropped because the mailbox was full");
+        counter(
+                "kindling.strangers.refused",
+                peer,
+                access -> access.vitals().strangersRefused(),
+                "connections that never became links");
+        counter(
+                "kindling.links.slow",
+                peer,
+                access -> access.vitals().slowReadersClosed(),
+                "links closed because the other end did not read");
+        counter(
+                "kindling.disk.reports",
+                peer,
+                access ->
+                        access.diskHealth().map(disk -> disk.reports().count()).orElse(0L),
+                "repairs and failed writes in the data directory");
+        counter("kindling.steps", peer, access -> access.vitals().steps(), "events processed");
+        Gauge.builder("kindling.mailbox", peer, access -> access.vitals().waiting())
+                .description("events waiting for the peer")
+                .register(registry);
+        Gauge.builder("kindling.storage.fine", peer, access -> access.vitals().isStorageFine() ? 1 : 0)
+                .description("1 while disk writes succeed, else 0")
+                .register(registry);
+    }
+
+    private AtomicLong gauge(String name, String description) {
+        AtomicLong value = new AtomicLong();
+        Gauge.builder(name, value, AtomicLong::get).description(description).register(registry);
+        return value;
+    }
+
+    private <T> void counter(String name, T of, ToDoubleFunction<T> count, String description) {
+        FunctionCounter.builder(name, of, count).description(description).register(registry);
+    }
+
+    private String text() {
+        facts.forEach((verb, count) -> {
+            if (registeredVerbs.add(verb)) {
+                FunctionCounter.builder("kindling.facts", count, AtomicLong::get)
+                        .tag("verb", verb)
+                        .register(registry);
+            }
+        });
+        return registry.scrape();
+    }
+
+    /** In the text format of Prometheus. */
+    Future<String> scrape() {
+        return peer.ask(this::measure)
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .map(done -> text());
+    }
+
+    void close() {
+        registry.close();
+    }
+
+    private boolean measure(PeerView view) {
+        PeerView.Neighbourhood neighbourhood = view.neighbourhood();
+        height.set(view.head().height().value());
+        target.set(view.sync().target().value());
+        PeerView.Finality finality = view.finality();
+        finalised.set(finality.lastHeight().value());
+        justified.set(finality.justifiedHeight().value());
+        stalled.set(finality.isStalled() ? 1 : 0);
+        peer.diskHealth().ifPresent(disk -> indexed.set(disk.index().height().value()));
+        links.set(view.links().size());
+        mempool.set(view.mempoolSize());
+        known.set(neighbourhood.known());
+        calls.set(neighbourhood.trackerCalls());
+        needed.set(neighbourhood.trackerCallsNeeded());
+        return true;
+    }
+}

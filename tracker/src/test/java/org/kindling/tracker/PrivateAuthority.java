@@ -93,13 +93,18 @@ public final class PrivateAuthority {
         Files.writeString(file, pem("CERTIFICATE", certificate.getEncoded()), US_ASCII);
     }
 
-    /** For clients that trust only this authority. */
-    public SSLContext trusting() throws GeneralSecurityException, IOException {
+    /** Contains only this authority. */
+    public KeyStore trustStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setCertificateEntry("authority", certificate);
+        return store;
+    }
+
+    /** For clients that trust only this authority. */
+    public SSLContext trusting() throws GeneralSecurityException, IOException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
+        trust.init(trustStore());
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
         return context;

@@ -3,12 +3,15 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +40,44 @@ final class TrackerCertificateIT {
 
             Patience.until("the new certificate is used", () -> end(client, url).isAfter(first));
         }
+    }
+
+    @Test
+    void peersFindEachOtherThroughATrackerWhoseCertificateTheyTrust() throws Exception {
+        PrivateAuthority authority = PrivateAuthority.create();
+        authority.issue(folder, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
+        try (OutputStream out = Files.newOutputStream(folder.resolve("trusted.p12"))) {
+            authority.trustStore().store(out, "public".toCharArray());
+        }
+        CommandOutput.by(
+                "network",
+                "create",
+                "village",
+                "--out",
+                folder.resolve("village").toString());
+
+        try (Kindling tracker = Kindling.start(folder, options("fullchain.pem", "privkey.pem", "--json"));
+                Kindling first = trustingPeer("first", tracker);
+                Kindling second = trustingPeer("second", tracker)) {
+            first.ready();
+            second.ready();
+
+            Patience.until(
+                    "the peers have a link",
+                    () -> Kindling.api(folder.resolve("first"))
+                                    .read("/v1/status")
+                                    .path("links")
+                                    .asInt()
+                            == 1);
+        }
+    }
+
+    private Kindling trustingPeer(String data, Kindling tracker) throws Exception {
+        Map<String, String> trust = Map.of(
+                "JDK_JAVA_OPTIONS", "-Djavax.net.ssl.trustStore=trusted.p12 -Djavax.net.ssl.trustStorePassword=public");
+        String url = tracker.ready().path("tracker").asText();
+        return Kindling.start(
+                folder, trust, "peer", "--network", "village", "--data", data, "--tracker", url, "--json");
     }
 
     @Test

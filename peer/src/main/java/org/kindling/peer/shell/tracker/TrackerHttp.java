@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.TrackerFault.Kind;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.WayOut;
@@ -50,26 +51,30 @@ final class TrackerHttp implements AutoCloseable {
 
     private static final Argument<byte[]> BYTES = Argument.of(byte[].class);
 
-    private final Future<HttpClient> client;
     private final ReachableAddress reachable;
     private final WayOut wayOut;
-    private final AtomicReference<Proxy> proxy;
+    private final AtomicReference<Proxy> proxy = new AtomicReference<>(Proxy.NO_PROXY);
+    private final Future<HttpClient> plainClient;
+    /** Created for the first https URL. Rationale: it keeps all trusted certificates of the system in memory. */
+    private @Nullable Future<HttpClient> tlsClient;
 
-    private TrackerHttp(
-            Future<HttpClient> client, ReachableAddress reachable, WayOut wayOut, AtomicReference<Proxy> proxy) {
-        this.client = client;
+    private boolean isClosed;
+
+    private TrackerHttp(ReachableAddress reachable, WayOut wayOut) {
         this.reachable = reachable;
         this.wayOut = wayOut;
-        this.proxy = proxy;
+        this.plainClient = createClient(/* hasTls= */ false);
+    }
+
+    static TrackerHttp open(Vertx vertx, WayOut wayOut) {
+        return new TrackerHttp(new ReachableAddress(vertx, wayOut.names()), wayOut);
     }
 
     /**
-     * The HTTP client is created in the background. Rationale: that takes a tenth of the start of a peer. It needs no
-     * thread of Vert.x, which may be closed before, when a start fails.
+     * A client is created in the background. Rationale: that takes a tenth of the start of a peer. It needs no thread
+     * of Vert.x, which may be closed before, when a start fails.
      */
-    static TrackerHttp open(Vertx vertx, WayOut wayOut) {
-        ReachableAddress reachable = new ReachableAddress(vertx, wayOut.names());
-        AtomicReference<Proxy> proxy = new AtomicReference<>(Proxy.NO_PROXY);
+    private Future<HttpClient> createClient(boolean hasTls) {
         HttpClientConfiguration configuration = new DefaultHttpClientConfiguration();
         configuration.setConnectTimeout(CONNECT_TIMEOUT);
         configuration.setReadTimeout(SWARM_PATIENCE);
@@ -78,14 +83,28 @@ final class TrackerHttp implements AutoCloseable {
         configuration.setNumOfThreads(1);
         configuration.setShutdownQuietPeriod(Duration.ZERO);
         configuration.setProxySelector(new OneProxy(proxy));
-        Future<HttpClient> client = Future.fromCompletionStage(
+        configuration.getSslConfiguration().setEnabled(hasTls);
+        return Future.fromCompletionStage(
                 CompletableFuture.supplyAsync(() -> HttpClientWithResolver.open(configuration, reachable)));
-        return new TrackerHttp(client, reachable, wayOut, proxy);
+    }
+
+    private synchronized Future<HttpClient> clientFor(URI uri) {
+        if (isClosed) {
+            return Future.failedFuture("the tracker client is closed");
+        }
+        if (!"https".equalsIgnoreCase(uri.getScheme())) {
+            return plainClient;
+        }
+        if (tlsClient == null) {
+            tlsClient = createClient(/* hasTls= */ true);
+        }
+        return tlsClient;
     }
 
     /** @return the response, with any status; fails with {@link TrackerFailure} if there is none in time */
     Future<HttpResponse<?>> call(HttpRequest<?> request, Duration patience) {
-        return client.compose(open -> findProxy()
+        return clientFor(request.getUri())
+                .compose(open -> findProxy()
                         .compose(found -> once(open, request))
                         .recover(failure -> failure instanceof ResponseClosedException
                                 ? once(open, request)
@@ -130,11 +149,13 @@ final class TrackerHttp implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        client.onComplete(open -> {
-            if (open.succeeded()) {
-                open.result().close();
-            }
+    public synchronized void close() {
+        isClosed = true;
+        List<Future<HttpClient>> clients = tlsClient == null ? List.of(plainClient) : List.of(plainClient, tlsClient);
+        Future.join(clients).onComplete(created -> {
+            clients.stream()
+                    .filter(Future::succeeded)
+                    .forEach(client -> client.result().close());
             reachable.close();
         });
     }

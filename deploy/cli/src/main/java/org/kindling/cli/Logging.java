@@ -2,11 +2,16 @@ package org.kindling.cli;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.LayoutBase;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /**
  * Configures Logback: one line per event, to stderr. {@code KINDLING_LOG} sets the level of Kindling's own loggers.
@@ -15,7 +20,6 @@ import ch.qos.logback.core.spi.ContextAwareBase;
  * a fifth of a tracker's start. A file named in {@code logback.configurationFile} takes precedence.
  */
 public final class Logging extends ContextAwareBase implements Configurator {
-    private static final String LINE = "%d{HH:mm:ss.SSS} %-5level %msg%n%ex";
 
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {
@@ -40,9 +44,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
 
     private static ConsoleAppender<ILoggingEvent> stderr(LoggerContext loggers) {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(loggers);
-        encoder.setPattern(LINE);
+        encoder.setLayout(new Line());
         encoder.start();
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(loggers);
@@ -51,5 +55,20 @@ public final class Logging extends ContextAwareBase implements Configurator {
         appender.setEncoder(encoder);
         appender.start();
         return appender;
+    }
+
+    /** The pattern {@code %d{HH:mm:ss.SSS} %-5level %msg%n%ex}, without the hundred classes that interpret patterns. */
+    static final class Line extends LayoutBase<ILoggingEvent> {
+        private static final DateTimeFormatter TIME =
+                DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
+        private static final int LEVEL_WIDTH = 6;
+
+        @Override
+        public String doLayout(ILoggingEvent event) {
+            String level = event.getLevel().toString();
+            return TIME.format(event.getInstant()) + " " + level + " ".repeat(LEVEL_WIDTH - level.length())
+                    + event.getFormattedMessage() + System.lineSeparator()
+                    + ThrowableProxyUtil.asString(event.getThrowableProxy());
+        }
     }
 }

@@ -98,6 +98,10 @@ public final class Main {
     public static void main(String[] args) {
         ShutdownSignal.install();
         NativeTls.install();
+        // Netty's events for the flight recorder load it into every process.
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+        // No option has one of these types, whose converters picocli would load.
+        System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*");
         int exitCode = run(args);
         ShutdownSignal.stopIfEnding();
         if (System.out.checkError() && exitCode == ExitCode.OK.code() && !isPiped()) {

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -61,5 +64,23 @@ final class LoggingTest {
 
         assertThat(root.getAppender("stderr")).isNotNull();
         assertThat(root.iteratorForAppenders()).toIterable().hasSize(1);
+    }
+
+    @Test
+    void linesHaveTimeLevelMessageAndStackTrace() {
+        LoggerContext loggers = new LoggerContext();
+        PatternLayout pattern = new PatternLayout();
+        pattern.setContext(loggers);
+        pattern.setPattern("%d{HH:mm:ss.SSS} %-5level %msg%n%ex");
+        pattern.start();
+        Exception failure = new IOException("outer", new IllegalStateException("inner"));
+
+        List<LoggingEvent> events = List.of(
+                new LoggingEvent("", loggers.getLogger("a"), Level.INFO, "height {}", null, new Object[] {7}),
+                new LoggingEvent("", loggers.getLogger("a"), Level.ERROR, "failed", failure, null));
+
+        for (LoggingEvent event : events) {
+            assertThat(new Logging.Line().doLayout(event)).isEqualTo(pattern.doLayout(event));
+        }
     }
 }

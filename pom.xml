@@ -219,11 +219,6 @@
         <version>${micronaut.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-jackson-databind</artifactId>
-        <version>${micronaut.version}</version>
-      </dependency>
-      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -329,6 +324,12 @@
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <compilerArgs>
+              <!-- By default each string concatenation generates classes when it first runs, which costs start time and memory. -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -482,7 +483,7 @@
               <showWarnings>true</showWarnings>
               <!-- Lets Error Prone compare arguments with the parameter names of compiled classes too. -->
               <parameters>true</parameters>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>-Werror</arg>
                 <arg>-Xmaxwarns</arg>
                 <arg>1000</arg>

@@ -74,6 +74,11 @@
       <artifactId>playwright</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -159,6 +164,7 @@
         Removes the signatures of these jars. Rationale: a JVM that loads one class of a signed jar reads and keeps the
         digests of all its classes, fifty thousand strings per process, and cannot map its classes from the launcher's CDS
         archive. The signatures serve JVMs that require them of installed cipher providers; Kindling installs none.
+        The JVM also keeps the directory of each jar in its heap, so the providers in Bouncy Castle are left out.
       -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -174,19 +180,46 @@
                 <macrodef name="unsigned">
                   <attribute name="jar"/>
                   <attribute name="as"/>
+                  <attribute name="without" default=""/>
                   <sequential>
                     <jar destfile="${project.build.directory}/lib/@{as}.jar" modificationtime="${project.build.outputTimestamp}">
                       <manifest>
                         <attribute name="Multi-Release" value="true"/>
                       </manifest>
-                      <zipfileset src="@{jar}" excludes="META-INF/*.SF,META-INF/*.RSA"/>
+                      <zipfileset src="@{jar}" excludes="META-INF/*.SF,META-INF/*.RSA,@{without}"/>
                     </jar>
                   </sequential>
                 </macrodef>
-                <unsigned jar="${org.bouncycastle:bcprov-jdk18on:jar}" as="bcprov-jdk18on-${bouncycastle.version}"/>
-                <unsigned jar="${org.bouncycastle:bcutil-jdk18on:jar}" as="bcutil-jdk18on-${bouncycastle.version}"/>
-                <unsigned jar="${org.bouncycastle:bcpkix-jdk18on:jar}" as="bcpkix-jdk18on-${bouncycastle.version}"/>
+                <unsigned jar="${org.bouncycastle:bcprov-jdk18on:jar}" as="bcprov-jdk18on-${bouncycastle.version}" without="**/jcajce/**,**/jce/**,**/pqc/**,META-INF/services/**"/>
+                <unsigned jar="${org.eclipse.collections:eclipse-collections:jar}" as="eclipse-collections-${eclipse-collections.version}"/>
+                <unsigned jar="${org.eclipse.collections:eclipse-collections-api:jar}" as="eclipse-collections-api-${eclipse-collections.version}"/>
                 <unsigned jar="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}" as="AmazonCorrettoCryptoProvider-${accp.version}-linux-x86_64"/>
+              </target>
+            </configuration>
+          </execution>
+          <!-- kindling.jar for the command peer: without Hazelcast, whose directory alone takes 1.5 MiB of heap. -->
+          <execution>
+            <id>peer-command</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <pathconvert property="peer.libraries" refid="maven.runtime.classpath" pathsep=" ">
+                  <chainedmapper>
+                    <flattenmapper/>
+                    <regexpmapper from="^(?!hazelcast-).*\.jar$$" to="\0"/>
+                  </chainedmapper>
+                </pathconvert>
+                <delete file="${project.build.directory}/lib/kindling-peer-command.jar"/>
+                <jar destfile="${project.build.directory}/lib/kindling-peer-command.jar" modificationtime="${project.build.outputTimestamp}">
+                  <manifest>
+                    <attribute name="Class-Path" value="kindling-bench.jar ${peer.libraries}"/>
+                    <attribute name="Implementation-Version" value="${project.version}"/>
+                  </manifest>
+                  <zipfileset src="${project.build.directory}/kindling.jar"/>
+                </jar>
               </target>
             </configuration>
           </execution>

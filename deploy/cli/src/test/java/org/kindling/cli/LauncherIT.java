@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.node.PeerProcess;
 import org.kindling.tracker.Patience;
 
 /**
@@ -137,7 +138,7 @@ final class LauncherIT {
 
         assertThat(stop(start(Map.of(), install, "--prefix", prefix))).contains(prefix + "/bin' is not on your PATH");
         Process running = start(Map.of(), program, "peer");
-        String jar = firstLine(running).replaceFirst(".* -cp (.*/kindling.jar) .*", "$1");
+        String jar = firstLine(running).replaceFirst(".* -cp (.*/kindling-peer-command.jar) .*", "$1");
         touchSources();
         stop(start(Map.of(), install, "--prefix", prefix));
 
@@ -202,6 +203,23 @@ final class LauncherIT {
                 .doesNotContain("-Xms16m", "-XX:+UseSerialGC");
     }
 
+    @Test
+    void aPeerHasItsOwnArchiveAndTheOptionsThatCommandsGiveTheirPeers() throws Exception {
+        runToItsEnd("version");
+        program("bin/uname", "echo Linux x86_64");
+        Path peer = Files.createFile(builds().get(0).resolve("classes-17.0.1-peer.jsa"));
+        Path other = Files.createFile(builds().get(0).resolve("classes-17.0.1-other.jsa"));
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+
+        assertThat(output(start(Map.of(), launcher, "peer")))
+                .contains(
+                        " -XX:SharedArchiveFile=" + peer,
+                        String.join(" ", PeerProcess.COMPILER_OPTIONS) + " "
+                                + String.join(" ", PeerProcess.MEMORY_OPTIONS) + " -cp ",
+                        "/lib/kindling-peer-command.jar ");
+        assertThat(output(start(Map.of(), launcher, "status"))).contains(" -XX:SharedArchiveFile=" + other);
+    }
+
     private void touchSources() throws IOException {
         Files.setLastModifiedTime(
                 root.resolve("pom.xml"), FileTime.from(Instant.now().plus(Duration.ofDays(1))));
@@ -264,7 +282,7 @@ final class LauncherIT {
                 "echo run >>maven.runs",
                 line,
                 "mkdir -p deploy/cli/target/quick/lib",
-                "touch deploy/cli/target/quick/kindling.jar");
+                "touch deploy/cli/target/quick/kindling.jar deploy/cli/target/quick/lib/kindling-peer-command.jar");
     }
 
     private void program(String name, String... lines) throws IOException {

@@ -12,6 +12,7 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.node.ClassArchives;
 import org.kindling.cli.node.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code kindling share-classes}: creates the class data sharing (CDS) archives of this installation for this JVM,
- * which later starts use: one for trackers, one for all other commands. The launcher names them.
+ * which later starts use: one for trackers, one for peers, one for all other commands. The launcher names them.
  */
 @Command(
         name = "share-classes",
@@ -29,9 +30,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = "  kindling share-classes")
 public final class ShareClassesCommand implements Runnable {
-    /** System properties set by the launcher. */
-    private static final String ARCHIVES = "kindling.classes";
-
+    /** System property set by the launcher. */
     private static final String LAUNCHER = "kindling.launcher";
 
     private static final String LIST = "all.classes";
@@ -54,8 +53,8 @@ public final class ShareClassesCommand implements Runnable {
 
     @Override
     public void run() {
-        String archives = property(ARCHIVES);
-        Path home = Path.of(archives).toAbsolutePath().getParent();
+        ClassArchives archives = ClassArchives.ofLauncher().orElseThrow(ShareClassesCommand::withoutLauncher);
+        Path home = archives.peer().toAbsolutePath().getParent();
         if (home == null) {
             throw new IllegalStateException(archives + " has no directory");
         }
@@ -65,8 +64,9 @@ public final class ShareClassesCommand implements Runnable {
             try {
                 Training training = new Training(Path.of(property(LAUNCHER)), folder);
                 Training.Lists lists = training.run();
-                create(training, List.of(lists.tracker()), Path.of(archives + "-tracker.jsa"));
-                create(training, List.of(lists.tracker(), lists.peer()), Path.of(archives + "-peer.jsa"));
+                create(training, "tracker", List.of(lists.tracker()), archives.tracker());
+                create(training, "peer", lists.peers(), archives.peer());
+                create(training, "status", lists.all(), archives.otherCommands());
             } finally {
                 Folders.delete(folder);
             }
@@ -79,7 +79,8 @@ public final class ShareClassesCommand implements Runnable {
         }
     }
 
-    private void create(Training training, List<Path> lists, Path archive) throws IOException {
+    /** @param command one of those that use the archive; the launcher chooses the class path by it */
+    private void create(Training training, String command, List<Path> lists, Path archive) throws IOException {
         Set<String> classes = new LinkedHashSet<>();
         for (Path list : lists) {
             Files.readAllLines(list).stream()
@@ -90,6 +91,7 @@ public final class ShareClassesCommand implements Runnable {
         Path folder = training.folder();
         Files.write(folder.resolve(LIST), classes);
         training.runToItsEnd(
+                command,
                 List.of("-Xshare:dump", "-XX:SharedClassListFile=" + LIST, "-XX:SharedArchiveFile=" + NEW_ARCHIVE));
         Files.move(folder.resolve(NEW_ARCHIVE), archive, StandardCopyOption.ATOMIC_MOVE);
         new Printer(spec).line("created " + archive);
@@ -98,8 +100,12 @@ public final class ShareClassesCommand implements Runnable {
     private static String property(String name) {
         String value = System.getProperty(name);
         if (value == null) {
-            throw new CommandFailed(ExitCode.USAGE, "share-classes works only when started by the script bin/kindling");
+            throw withoutLauncher();
         }
         return value;
+    }
+
+    private static CommandFailed withoutLauncher() {
+        return new CommandFailed(ExitCode.USAGE, "share-classes works only when started by the script bin/kindling");
     }
 }

@@ -14,8 +14,8 @@ import org.kindling.cli.node.Leftovers;
 import org.kindling.protocol.crypto.KeyPair;
 
 /**
- * Runs a tracker and a peer that record the classes they load: until the tracker has answered an announce and the peer
- * has made blocks. Both listen on loopback only.
+ * Runs a tracker, two peers and {@code kindling status}, which record the classes they load: until the tracker has
+ * answered an announce and the peers have run for some slots. All listen on loopback only.
  */
 final class Training {
     private static final String READY = "tracker at ";
@@ -23,13 +23,19 @@ final class Training {
             "/announce?info_hash=aaaaaaaaaaaaaaaaaaaa&peer_id=-KD0001-aaaaaaaaaaaa&port=7001&left=1";
     private static final int SLOT_MILLIS = 1_000;
 
-    /** How long both go on after they are ready, for classes that are first used then. */
+    /** How long the peers go on after they are ready, for classes that are first used then. */
     private static final int SETTLE_SECONDS = 3;
 
     private static final int EXIT_SECONDS = 60;
 
     /** Files that list classes. */
-    record Lists(Path tracker, Path peer) {}
+    record Lists(Path tracker, List<Path> peers, Path client) {
+        List<Path> all() {
+            List<Path> all = new ArrayList<>(List.of(tracker, client));
+            all.addAll(peers);
+            return all;
+        }
+    }
 
     private final Path launcher;
     private final Path folder;
@@ -53,7 +59,7 @@ final class Training {
         StakeNetwork.writeKeys(folder, validators);
         String validator = StakeNetwork.keyFile(folder, 1).toString();
 
-        Process tracker = recording("tracker", "--listen", "127.0.0.1:0");
+        Process tracker = recording("tracker", "tracker", "--listen", "127.0.0.1:0");
         try (BufferedReader output = tracker.inputReader()) {
             String ready = output.readLine();
             if (ready == null || !ready.startsWith(READY)) {
@@ -61,25 +67,36 @@ final class Training {
             }
             String url = ready.substring(READY.length());
             announceTo(url);
-            Process peer = recording(
-                    "peer", "--network", ".", "--data", "data", "--validator", validator, "--tracker", url, "--json");
-            try (BufferedReader peerOutput = peer.inputReader()) {
-                if (peerOutput.readLine() == null) {
-                    throw new IOException("the peer did not start");
-                }
-                awaitExit(peer, SETTLE_SECONDS);
-            } finally {
-                stop(peer);
-            }
+            runPeers(url, validator);
         } finally {
             stop(tracker);
         }
-        return new Lists(list("tracker"), list("peer"));
+        return new Lists(list("tracker"), List.of(list("validator"), list("follower")), list("status"));
     }
 
-    /** Runs a JVM with these options. */
-    void runToItsEnd(List<String> options) throws IOException {
-        Process process = start(options, ProcessBuilder.Redirect.DISCARD);
+    private void runPeers(String tracker, String key) throws IOException {
+        List<Process> running = new ArrayList<>();
+        try {
+            running.add(recording(
+                    "validator", "peer", "--network", ".", "--data", "a", "--tracker", tracker, "--validator", key));
+            running.add(recording("follower", "peer", "--network", ".", "--data", "b", "--tracker", tracker, "--json"));
+            for (Process peer : running) {
+                if (peer.getInputStream().read() < 0) {
+                    throw new IOException("a peer did not start");
+                }
+            }
+            Process status = recording("status", "status", "--data", "a", "--json");
+            running.add(status);
+            awaitExit(running.get(0), SETTLE_SECONDS);
+            awaitExit(status, EXIT_SECONDS);
+        } finally {
+            running.forEach(Training::stop);
+        }
+    }
+
+    /** Runs the JVM of a command with these options. */
+    void runToItsEnd(String command, List<String> options) throws IOException {
+        Process process = start(options, ProcessBuilder.Redirect.DISCARD, command);
         try {
             if (process.waitFor() != 0) {
                 throw new IOException("Java ended with " + process.exitValue());
@@ -90,17 +107,19 @@ final class Training {
         }
     }
 
-    private Process recording(String command, String... arguments) throws IOException {
-        List<String> words = new ArrayList<>(List.of(command));
-        words.addAll(List.of(arguments));
+    /** @param name of the list of its classes */
+    private Process recording(String name, String... arguments) throws IOException {
         return start(
-                List.of("-XX:DumpLoadedClassList=" + list(command).getFileName(), "-XX:+UseSerialGC"),
+                List.of(
+                        "-XX:DumpLoadedClassList=" + list(name).getFileName(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1"),
                 ProcessBuilder.Redirect.PIPE,
-                words.toArray(String[]::new));
+                arguments);
     }
 
-    private Path list(String command) {
-        return folder.resolve(command + ".classes");
+    private Path list(String name) {
+        return folder.resolve(name + ".classes");
     }
 
     /** Starts the launcher without the user's settings, so that it cannot change the user's data. */

@@ -14,15 +14,23 @@ import org.kindling.protocol.crypto.SignatureRule;
 /** A peer in its own operating-system process, started from the class path of this one. */
 public record PeerProcess(Process process) {
     private static final long EXIT_TIMEOUT_SECONDS = 15;
-    /**
-     * Without the optimising compiler. Rationale: where the cryptography is native code, a busy peer gains less from it
-     * than it costs; the launcher does the same.
-     */
-    private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+    /** The launcher's options for a peer where the cryptography is native code (decision 19). */
+    public static final List<String> COMPILER_OPTIONS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
+            "-XX:Tier3MinInvocationThreshold=2",
+            "-XX:Tier3CompileThreshold=1000");
 
-    /** A heap that starts small and grows with the load, like that of the launcher. */
-    private static final List<String> SMALL_HEAP =
-            List.of("-Xmx256m", "-Xms24m", "-XX:MinHeapFreeRatio=20", "-XX:MaxHeapFreeRatio=40");
+    /** The launcher's options for the memory of a peer (decision 19). */
+    public static final List<String> MEMORY_OPTIONS = List.of(
+            "-Xms16m",
+            "-XX:NewRatio=4",
+            "-XX:MinHeapFreeRatio=15",
+            "-XX:MaxHeapFreeRatio=20",
+            "-XX:-ShrinkHeapInSteps",
+            "-XX:MarkSweepDeadRatio=0",
+            "-XX:TrimNativeHeapInterval=5000",
+            "-Dkindling.adaptiveHeap=true");
 
     /**
      * Starts {@code kindling} with these arguments and the options of this JVM. Its output goes to {@code peer.log} in
@@ -33,12 +41,21 @@ public record PeerProcess(Process process) {
     public static PeerProcess start(String mainClass, Path folder, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(SMALL_HEAP);
-        if (SignatureRule.available().size() > 1) {
-            command.add(ONE_COMPILER);
+        command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-Xmx256m"));
+        // As in the launcher, the options of an operator replace the defaults, with which they could conflict.
+        if (System.getenv("KINDLING_JAVA_OPTS") == null) {
+            command.addAll(MEMORY_OPTIONS);
+            command.addAll(SignatureRule.available().size() > 1 ? COMPILER_OPTIONS : List.of());
         }
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        command.addAll(ClassArchives.ofLauncher()
+                .filter(archives -> Files.isReadable(archives.peer()))
+                .map(archives -> List.of(
+                        "-XX:SharedArchiveFile=" + archives.peer(),
+                        "-cp",
+                        archives.peerJar().toString()))
+                .orElse(List.of("-cp", System.getProperty("java.class.path"))));
+        command.add(mainClass);
         command.addAll(arguments);
         File log = folder.resolve("peer.log").toFile();
         try {

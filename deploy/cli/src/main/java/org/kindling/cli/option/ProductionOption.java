@@ -1,7 +1,6 @@
 package org.kindling.cli.option;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,9 +216,8 @@ public final class ProductionOption {
                 : " (its key file belongs to another network, '" + other.name() + "')";
     }
 
-    public ObjectNode json(NetworkSpec rules, PeerView.OwnValidator status) {
-        return JsonNodeFactory.instance
-                .objectNode()
+    public JsonObject json(NetworkSpec rules, PeerView.OwnValidator status) {
+        return new JsonObject()
                 .put("key", status.key().hex())
                 .put("address", Address.of(status.key()).text(rules.addressPrefix()))
                 .put("staked", status.stake().units())

@@ -1,9 +1,7 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +28,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerService;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.api.CapsuleMint;
 import org.kindling.peer.shell.disk.FolderLock;
 import org.kindling.peer.shell.disk.NewerFormat;
 import org.kindling.protocol.announce.TrackerUrl;
@@ -169,12 +168,14 @@ public final class PeerCommand implements Runnable {
         ApiAddress apiAddress = apiAddress();
         ShutdownSignal.prepareToStart();
         Facilities facilities = Facilities.open(seeds.wayOut());
+        AdaptiveHeap heap = AdaptiveHeap.start(facilities.vertx());
         try (RunningPeer peer = RunningPeer.start(facilities, options, apiAddress)) {
             ShutdownSignal.started();
             production.requireSupported(peer.node().spec());
             production.requireHistory(ownValidator(peer), canFindPeers(peer, options), data);
             announce(peer, trackersOf(options));
             peer.node().stopped().onFailure(failure -> ShutdownSignal.stop());
+            peer.node().listen(heap::count);
             ShutdownSignal.await();
         } catch (StartFailed e) {
             ShutdownSignal.started();
@@ -301,14 +302,11 @@ public final class PeerCommand implements Runnable {
 
     private void announce(RunningPeer peer, List<String> trackersOf) {
         Printer printer = new Printer(spec);
-        Optional<JsonNode> capsule = isPrivate(peer) ? Optional.empty() : capsule(peer, printer);
-        capsule.flatMap(invitation ->
-                        Invitation.warning(invitation.path("capsule").asText()))
-                .ifPresent(printer::message);
+        Optional<Capsule> capsule = isPrivate(peer) ? Optional.empty() : capsule(peer, printer);
+        capsule.flatMap(invitation -> Invitation.warning(invitation.text())).ifPresent(printer::message);
         PeerView.OwnValidator status = ownValidator(peer);
         if (isJson) {
-            ObjectNode shape = JsonNodeFactory.instance
-                    .objectNode()
+            JsonObject shape = new JsonObject()
                     .put("node", peer.node().node().hex())
                     .put("network", peer.node().spec().id().hex())
                     .put("endpoint", peer.node().isListening() ? peer.endpoint().toString() : "")
@@ -316,11 +314,11 @@ public final class PeerCommand implements Runnable {
                     .put("data", data.toString())
                     .put("mining", production.isMining());
             if (production.isValidating()) {
-                shape.set("validator", production.json(peer.node().spec(), status));
+                shape.put("validator", production.json(peer.node().spec(), status));
             }
-            trackersOf.forEach(shape.putArray("trackers")::add);
-            capsule.ifPresent(invitation -> shape.set("capsule", invitation.path("capsule")));
-            printer.json(shape);
+            shape.put("trackers", new JsonArray(trackersOf));
+            capsule.ifPresent(invitation -> shape.put("capsule", invitation.text()));
+            printer.line(shape.encodePrettily());
             return;
         }
         printer.line("node      " + peer.node().node().hex());
@@ -354,18 +352,18 @@ public final class PeerCommand implements Runnable {
     }
 
     /** A capsule that names neither a peer nor a tracker would lead nowhere. */
-    static String invitation(JsonNode capsule) {
-        return capsule.path("doors").asInt() + capsule.path("trackers").asInt() == 0
+    static String invitation(Capsule capsule) {
+        return capsule.doors().isEmpty() && capsule.trackers().isEmpty()
                 ? "none yet: no address is known at which other peers reach this one; use --advertise HOST:PORT"
-                : "kindling peer --join " + capsule.path("capsule").asText() + " --data DIR";
+                : "kindling peer --join " + capsule.text() + " --data DIR";
     }
 
-    /** The capsule of the peer with its numbers; empty if it has none, which is not an error. */
-    private static Optional<JsonNode> capsule(RunningPeer peer, Printer printer) {
+    /** The capsule of the peer; empty if it has none, which is not an error. */
+    private static Optional<Capsule> capsule(RunningPeer peer, Printer printer) {
         try {
-            return Optional.of(peer.client().read("/v1/capsule"));
-        } catch (IOException e) {
-            printer.message("cannot create a capsule: " + e.getMessage());
+            return Optional.of(Await.result(peer.node().ask(new CapsuleMint()::capsule), "cannot create a capsule"));
+        } catch (StartFailed e) {
+            printer.message(String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }

@@ -21,13 +21,14 @@ import org.kindling.protocol.ledger.Height;
  * Creates capsules from a running peer: itself and its neighbours as bootstrap peers, and a trusted block well below
  * the head.
  */
-final class CapsuleMint {
+public final class CapsuleMint {
     /** Deep enough that no ordinary reorganisation reaches it. */
     private static final long VOUCHED_DEPTH = 20;
 
     private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
 
-    Capsule capsule(PeerView view) {
+    /** The capsule that {@code GET /v1/capsule} returns. */
+    public Capsule capsule(PeerView view) {
         return new Capsule(view.network(), view.trackers(Capsule.TRACKERS_MAX), doors(view), vouched(view)).cutToFit();
     }
 

@@ -1,0 +1,97 @@
+package org.kindling.cli.peer;
+
+import io.vertx.core.Vertx;
+import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import org.kindling.peer.boundary.Fact;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the heap of a peer process room while the peer is busy, and returns memory to the system when it is idle.
+ *
+ * <p>Rationale: the serial collector resizes the heap only in a full collection, which an idle peer does not reach for
+ * hours. It also has one share of free space for both cases: a small one causes frequent pauses under load.
+ */
+final class AdaptiveHeap {
+    private static final Logger LOG = LoggerFactory.getLogger(AdaptiveHeap.class);
+
+    /** Set by the launcher with its other JVM options, so that it is off with those of an operator. */
+    private static final String ENABLED = "kindling.adaptiveHeap";
+
+    private static final String FREE_MIN = "MinHeapFreeRatio";
+    private static final String FREE_MAX = "MaxHeapFreeRatio";
+    /** The launcher starts the JVM with these values. */
+    private static final FreePercent IDLE = new FreePercent(15, 20);
+
+    private static final FreePercent BUSY = new FreePercent(55, 60);
+    /** With more in use, a full collection could delay a vote. */
+    private static final long COLLECTED_BYTES_MAX = 256L << 20;
+
+    private static final long INTERVAL_MILLIS = 1_000;
+
+    private final LoadPhases phases = new LoadPhases();
+    private boolean hasRoom;
+
+    /** Free share of the old generation after a full collection. */
+    private record FreePercent(int min, int max) {}
+
+    private AdaptiveHeap() {}
+
+    /** Runs until Vert.x is closed; does nothing unless the launcher has enabled it. */
+    static AdaptiveHeap start(Vertx vertx) {
+        AdaptiveHeap heap = new AdaptiveHeap();
+        if (Boolean.getBoolean(ENABLED)) {
+            vertx.setPeriodic(INTERVAL_MILLIS, timer -> heap.endSecond(vertx));
+        }
+        return heap;
+    }
+
+    private void endSecond(Vertx vertx) {
+        Optional<LoadPhases.Phase> next = phases.endSecond(Runtime.getRuntime().totalMemory());
+        next.ifPresent(phase -> vertx.executeBlocking(Executors.callable(() -> enter(phase)))
+                .onFailure(failure -> LOG.debug("this JVM cannot resize its heap", failure)));
+    }
+
+    /** Receives the facts of the peer. */
+    void count(Fact fact) {
+        if (fact instanceof Fact.TipChanged tip) {
+            phases.applied(tip.transactions());
+        }
+    }
+
+    private synchronized void enter(LoadPhases.Phase phase) {
+        if (phase == LoadPhases.Phase.BUSY) {
+            set(FREE_MAX, BUSY.max);
+            set(FREE_MIN, BUSY.min);
+            hasRoom = true;
+            return;
+        }
+        if (hasRoom) {
+            set(FREE_MIN, IDLE.min);
+            set(FREE_MAX, IDLE.max);
+            hasRoom = false;
+        }
+        Runtime jvm = Runtime.getRuntime();
+        if (jvm.totalMemory() - jvm.freeMemory() <= COLLECTED_BYTES_MAX) {
+            jvm.gc();
+        }
+    }
+
+    /**
+     * The order of calls matters: the JVM refuses a minimum above the maximum. Rationale for the reflection: not every
+     * Java runtime has this class, and a peer runs without it.
+     */
+    private static void set(String option, int percent) {
+        try {
+            Class<? extends PlatformManagedObject> type =
+                    Class.forName("com.sun.management.HotSpotDiagnosticMXBean").asSubclass(PlatformManagedObject.class);
+            type.getMethod("setVMOption", String.class, String.class)
+                    .invoke(ManagementFactory.getPlatformMXBean(type), option, Integer.toString(percent));
+        } catch (ReflectiveOperationException e) {
+            LOG.debug("this JVM cannot set {}", option, e);
+        }
+    }
+}

@@ -1,5 +1,6 @@
 package org.kindling.protocol.ledger;
 
+import java.util.stream.LongStream;
 import org.kindling.protocol.ExactNumber;
 
 /**
@@ -18,6 +19,11 @@ public record Amount(long units) implements Comparable<Amount> {
     /** The largest amount. */
     public static final Amount MAX = new Amount(MAX_UNITS);
 
+    /** Fees and many payments are small, and a peer keeps tens of thousands of them. */
+    private static final Amount[] SMALL = LongStream.range(0, 256)
+            .mapToObj(units -> units == 0 ? ZERO : new Amount(units))
+            .toArray(Amount[]::new);
+
     public Amount {
         ExactNumber.require(units, "amount");
     }
@@ -28,7 +34,7 @@ public record Amount(long units) implements Comparable<Amount> {
      * @throws IllegalArgumentException if the number is negative or above {@link #MAX_UNITS}
      */
     public static Amount of(long units) {
-        return units == 0 ? ZERO : new Amount(units);
+        return units >= 0 && units < SMALL.length ? SMALL[(int) units] : new Amount(units);
     }
 
     /**

@@ -33,7 +33,7 @@ public record BlockVotes(List<Vote> cast, List<TwoVotes> guilt) {
     /** The RFC 9162 root over the hashes of all encoded votes, followed by those of all encoded evidence. */
     public Hash root() {
         List<Hash> leaves = new ArrayList<>(cast.size() + guilt.size());
-        cast.forEach(vote -> leaves.add(Hash.sha256(LedgerCodec.encode(vote))));
+        cast.forEach(vote -> leaves.add(vote.hash()));
         guilt.forEach(proof -> leaves.add(Hash.sha256(LedgerCodec.encode(proof))));
         return MerkleTree.rootOfHashes(leaves);
     }

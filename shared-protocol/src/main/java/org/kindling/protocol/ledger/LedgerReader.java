@@ -221,10 +221,15 @@ public final class LedgerReader {
     }
 
     private static Vote readVote(VoteMessage in) throws MalformedException {
-        return RECENT_VOTES.share(new Vote(
+        return shared(new Vote(
                 content(in.getContent()),
                 new PublicKey(bytes(in.getValidator())),
                 new Signature(bytes(in.getSignature()))));
+    }
+
+    /** An equal vote that was decoded recently, or else this one. */
+    static Vote shared(Vote decoded) {
+        return RECENT_VOTES.share(decoded);
     }
 
     static Vote.Content content(VoteContentMessage in) {

@@ -11,23 +11,30 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.schema.BlockMessage;
+import org.kindling.protocol.schema.BlockVotesMessage;
+import org.kindling.protocol.schema.CheckpointMessage;
 import org.kindling.protocol.schema.PaymentMessage;
 import org.kindling.protocol.schema.TransactionBodyMessage;
 import org.kindling.protocol.schema.TransactionMessage;
 import org.kindling.protocol.schema.TransferMessage;
+import org.kindling.protocol.schema.VoteContentMessage;
+import org.kindling.protocol.schema.VoteMessage;
 
 /**
- * Decodes blocks, and transactions with the usual payloads, in one pass over their bytes. Everything else, valid or
+ * Decodes blocks, votes, and transactions with the usual payloads, in one pass over their bytes. Everything else, valid or
  * not, is left to {@link LedgerReader}.
  *
  * <p>Rationale: a peer decodes each payment several times. The general way builds protobuf objects and encodes the
  * result twice, for the id and for the canonical rule, which took more time than all hashes together.
  */
 public final class OnePassReader {
-    /** The network of the latest transaction, which all others on this peer share. */
+    /** The network of the latest transaction or vote, which all others on this peer share. */
     private static volatile NetworkId latestNetwork = new NetworkId(Hash.ZERO);
 
-    private static final RecentResults<PublicKey> SENDERS = new RecentResults<>(PublicKey::new);
+    /** Transactions of the same time usually expire at the same height. */
+    private static volatile Height latestExpiry = Height.GENESIS;
+
+    private static final RecentResults<PublicKey> KEYS = new RecentResults<>(PublicKey::new);
 
     private OnePassReader() {}
 
@@ -50,22 +57,35 @@ public final class OnePassReader {
     }
 
     private static TransactionBody body(CanonicalCursor in) {
-        NetworkId network = network(in);
-        long branch = in.number(TransactionBodyMessage.BRANCH_FIELD_NUMBER);
-        CanonicalCursor.expect(branch <= Integer.MAX_VALUE);
-        PublicKey sender = SENDERS.of(in.bytes(TransactionBodyMessage.SENDER_FIELD_NUMBER, PublicKey.SIZE));
+        NetworkId network = network(in, TransactionBodyMessage.NETWORK_FIELD_NUMBER);
+        int branch = branch(in, TransactionBodyMessage.BRANCH_FIELD_NUMBER);
+        PublicKey sender = KEYS.of(in.bytes(TransactionBodyMessage.SENDER_FIELD_NUMBER, PublicKey.SIZE));
         long nonce = in.number(TransactionBodyMessage.NONCE_FIELD_NUMBER);
         long fee = in.number(TransactionBodyMessage.FEE_FIELD_NUMBER);
         long expiry = in.number(TransactionBodyMessage.EXPIRY_FIELD_NUMBER);
         Payload payload = payload(in);
         in.end();
-        return new TransactionBody(network, (int) branch, sender, nonce, Amount.of(fee), Height.of(expiry), payload);
+        return new TransactionBody(network, branch, sender, nonce, Amount.of(fee), expiry(expiry), payload);
     }
 
-    private static NetworkId network(CanonicalCursor in) {
+    private static Height expiry(long value) {
+        Height expiry = latestExpiry;
+        if (expiry.value() != value) {
+            expiry = Height.of(value);
+            latestExpiry = expiry;
+        }
+        return expiry;
+    }
+
+    private static int branch(CanonicalCursor in, int field) {
+        long branch = in.number(field);
+        CanonicalCursor.expect(branch <= Integer.MAX_VALUE);
+        return (int) branch;
+    }
+
+    private static NetworkId network(CanonicalCursor in, int field) {
         NetworkId network = latestNetwork;
-        Bytes read = in.bytes(
-                TransactionBodyMessage.NETWORK_FIELD_NUMBER, network.hash().bytes());
+        Bytes read = in.bytes(field, network.hash().bytes());
         if (!read.equals(network.hash().bytes())) {
             network = new NetworkId(new Hash(read));
             latestNetwork = network;
@@ -126,9 +146,51 @@ public final class OnePassReader {
         if (!in.startsField(field)) {
             return BlockVotes.NONE;
         }
-        BlockVotes votes = LedgerReader.blockVotes(in.nested().rest());
+        byte[] bytes = in.nested().rest();
+        CanonicalCursor content = new CanonicalCursor(bytes);
+        List<Vote> cast = cast(content, BlockVotesMessage.CAST_FIELD_NUMBER);
+        BlockVotes votes = content.hasMore() ? LedgerReader.blockVotes(bytes) : new BlockVotes(cast, List.of());
         CanonicalCursor.expect(!votes.isEmpty());
         return votes;
+    }
+
+    /**
+     * The votes in this repeated field, which is next.
+     *
+     * @throws CanonicalCursor.Unexpected if there are more than a block may have, or one has another form
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public static List<Vote> cast(CanonicalCursor in, int field) {
+        List<Vote> votes = new ArrayList<>();
+        while (in.startsField(field)) {
+            CanonicalCursor.expect(votes.size() < BlockVotes.CAST_MAX);
+            votes.add(vote(in.nested()));
+        }
+        return votes;
+    }
+
+    private static Vote vote(CanonicalCursor in) {
+        Vote.Content content = content(in.nested(VoteMessage.CONTENT_FIELD_NUMBER));
+        PublicKey validator = KEYS.of(in.bytes(VoteMessage.VALIDATOR_FIELD_NUMBER, PublicKey.SIZE));
+        Signature signature = new Signature(in.bytes(VoteMessage.SIGNATURE_FIELD_NUMBER, Signature.SIZE));
+        in.end();
+        return LedgerReader.shared(new Vote(content, validator, signature));
+    }
+
+    private static Vote.Content content(CanonicalCursor in) {
+        NetworkId network = network(in, VoteContentMessage.NETWORK_FIELD_NUMBER);
+        int branch = branch(in, VoteContentMessage.BRANCH_FIELD_NUMBER);
+        Checkpoint source = checkpoint(in.nested(VoteContentMessage.SOURCE_FIELD_NUMBER));
+        Checkpoint target = checkpoint(in.nested(VoteContentMessage.TARGET_FIELD_NUMBER));
+        in.end();
+        return new Vote.Content(network, branch, source, target);
+    }
+
+    private static Checkpoint checkpoint(CanonicalCursor in) {
+        Slot slot = Slot.of(in.number(CheckpointMessage.SLOT_FIELD_NUMBER));
+        Hash block = new Hash(in.bytes(CheckpointMessage.BLOCK_FIELD_NUMBER, Hash.SIZE));
+        in.end();
+        return new Checkpoint(slot, block);
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.kindling.protocol.ledger;
 
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.ExactNumber;
 
 /**
@@ -41,6 +42,17 @@ public record Slot(long value) implements Comparable<Slot> {
     @Override
     public int compareTo(Slot other) {
         return Long.compare(value, other.value);
+    }
+
+    /** Rationale: the generated method is slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Slot that && value == that.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
     }
 
     @Override

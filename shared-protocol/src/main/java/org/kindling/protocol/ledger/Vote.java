@@ -1,5 +1,6 @@
 package org.kindling.protocol.ledger;
 
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -41,6 +42,21 @@ public final class Vote {
                     && target.slot().isAfter(other.target().slot());
         }
 
+        /** Rationale: the generated method is slow without the optimising compiler. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Content that
+                    && target.equals(that.target)
+                    && source.equals(that.source)
+                    && branch == that.branch
+                    && network.equals(that.network);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * source.hashCode() + target.hashCode();
+        }
+
         /** Signs the content as a validator. */
         public Vote sign(KeyPair validator) {
             return new Vote(this, validator.publicKey(), validator.sign(LedgerCodec.voteDigest(this)));
@@ -50,6 +66,8 @@ public final class Vote {
     private final Content content;
     private final PublicKey validator;
     private final Signature signature;
+    /** Computed on first use. */
+    private volatile @Nullable Hash hash;
 
     /** A vote as received; {@link #isTrulySigned} verifies the signature. */
     public Vote(Content content, PublicKey validator, Signature signature) {
@@ -81,6 +99,16 @@ public final class Vote {
     /** The target checkpoint. */
     public Checkpoint target() {
         return content.target();
+    }
+
+    /** The plain hash of its encoding. */
+    Hash hash() {
+        Hash known = hash;
+        if (known == null) {
+            known = Hash.sha256(LedgerCodec.encode(this));
+            hash = known;
+        }
+        return known;
     }
 
     /** Verifies the signature. */

@@ -21,10 +21,13 @@ import org.kindling.protocol.schema.BlockTransactionsMessage;
 import org.kindling.protocol.schema.CompactBlockMessage;
 import org.kindling.protocol.schema.EnvelopeMessage;
 import org.kindling.protocol.schema.FullBlockMessage;
+import org.kindling.protocol.schema.IDontWantMessage;
+import org.kindling.protocol.schema.IHaveMessage;
 import org.kindling.protocol.schema.TransactionsMessage;
+import org.kindling.protocol.schema.VotesMessage;
 
 /**
- * Messages with transactions or their ids, which are nearly all bytes that peers exchange. They are read in one pass,
+ * Messages with transactions, their ids or votes, which are nearly all bytes that peers exchange. They are read in one pass,
  * and transactions are written without encoding them again.
  */
 final class LedgerMessages {
@@ -53,6 +56,14 @@ final class LedgerMessages {
                 answer.end();
             } else if (in.startsField(EnvelopeMessage.COMPACT_BLOCK_FIELD_NUMBER)) {
                 message = Optional.of(compactBlock(in.nested()));
+            } else if (in.startsField(EnvelopeMessage.VOTES_FIELD_NUMBER)) {
+                CanonicalCursor list = in.nested();
+                message = Optional.of(new Message.Votes(OnePassReader.cast(list, VotesMessage.VOTES_FIELD_NUMBER)));
+                list.end();
+            } else if (in.startsField(EnvelopeMessage.I_HAVE_FIELD_NUMBER)) {
+                message = Optional.of(new Message.IHave(ids(in.nested(), IHaveMessage.IDS_FIELD_NUMBER)));
+            } else if (in.startsField(EnvelopeMessage.I_DONT_WANT_FIELD_NUMBER)) {
+                message = Optional.of(new Message.IDontWant(ids(in.nested(), IDontWantMessage.IDS_FIELD_NUMBER)));
             }
             in.end();
             return message;
@@ -75,6 +86,15 @@ final class LedgerMessages {
         BlockVotes votes = OnePassReader.votes(in, CompactBlockMessage.VOTES_FIELD_NUMBER);
         in.end();
         return new Message.CompactBlock(header, shortIds, votes);
+    }
+
+    private static List<Hash> ids(CanonicalCursor in, int field) {
+        List<Hash> ids = new ArrayList<>();
+        while (in.hasMore()) {
+            CanonicalCursor.expect(ids.size() < Message.IDS_MAX);
+            ids.add(new Hash(in.bytes(field, Hash.SIZE)));
+        }
+        return ids;
     }
 
     private static List<Transaction> transactions(CanonicalCursor in, int field, int most) throws MalformedException {

@@ -16,11 +16,25 @@ final class LedgerMessagesTest {
 
     @Test
     void changedCompactBlocksGiveTheSameResultAsInTheGeneralDecoder() throws Exception {
-        List<Message> compact = SampleMessages.all().values().stream()
-                .filter(message -> message instanceof Message.CompactBlock)
-                .toList();
+        compareChanged(Message.CompactBlock.class);
+    }
+
+    @Test
+    void changedVotesGiveTheSameResultAsInTheGeneralDecoder() throws Exception {
+        compareChanged(Message.Votes.class);
+    }
+
+    @Test
+    void changedListsOfIdsGiveTheSameResultAsInTheGeneralDecoder() throws Exception {
+        compareChanged(Message.IHave.class);
+        compareChanged(Message.IDontWant.class);
+    }
+
+    private void compareChanged(Class<? extends Message> kind) throws Exception {
+        List<Message> samples =
+                SampleMessages.all().values().stream().filter(kind::isInstance).toList();
         int accepted = 0;
-        for (Message message : compact) {
+        for (Message message : samples) {
             byte[] bytes = MessageCodec.encode(message);
             assertThat(LedgerMessages.decode(bytes)).contains(message);
             for (int i = 0; i < CHANGES; i++) {
@@ -33,6 +47,6 @@ final class LedgerMessagesTest {
             }
         }
 
-        assertThat(accepted).as("changes that leave a block valid").isGreaterThan(CHANGES / 20);
+        assertThat(accepted).as("changes that leave a message valid").isGreaterThan(CHANGES / 20);
     }
 }

@@ -16,6 +16,7 @@ import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.core.chain.BlockOutcome;
 import org.kindling.peer.core.chain.ChainChange;
+import org.kindling.peer.core.chain.Unverified;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
 import org.kindling.peer.core.gossip.CompactBlocks.Assembly;
 import org.kindling.peer.core.session.Session;
@@ -166,7 +167,10 @@ final class BlockHandler {
 
     /** @param received those of its transactions that were not waiting in the mempool */
     private void offerBody(LinkId from, Block block, List<Transaction> received) {
-        if (components.chain.offerBody(block, received, components.out).isAccepted()) {
+        if (components
+                .chain
+                .offerBody(block, new Unverified(received, votes.uncounted(block)), components.out)
+                .isAccepted()) {
             sources.put(block.id(), from);
         }
     }
@@ -202,7 +206,8 @@ final class BlockHandler {
     void logged(PendingOperation.LogOwnBlock operation, long nowMillis) {
         Block block = operation.block();
         Verdict header = components.chain.offerHeader(block.header(), nowMillis);
-        Verdict body = components.chain.offerBody(block, components.out);
+        Verdict body = components.chain.offerBody(
+                block, new Unverified(block.transactions(), votes.uncounted(block)), components.out);
         Optional<Fault> fault = header.refusal().or(body::refusal);
         Check.invariant(fault.isEmpty(), "own block %s was refused: %s", block, fault);
         if (!body.isAccepted()) {

@@ -89,13 +89,22 @@ final class VoteHandler {
         return changes;
     }
 
+    /** The votes of a block that are not in the book; the signatures of all others have been checked. */
+    List<Vote> uncounted(Block block) {
+        List<Vote> uncounted = new ArrayList<>();
+        for (Vote vote : block.votes().cast()) {
+            if (!components.finality.book().contains(vote)) {
+                uncounted.add(vote);
+            }
+        }
+        return uncounted;
+    }
+
     /** Counts the votes in an applied block, and votes received before it. */
     List<ChainChange> applied(Block block) {
         List<ChainChange> changes = new ArrayList<>();
-        block.votes().cast().forEach(vote -> {
-            ownVotes.heard(vote);
-            count(vote, changes);
-        });
+        block.votes().cast().forEach(ownVotes::heard);
+        uncounted(block).forEach(vote -> count(vote, changes));
         early.remove(block.id()).forEach(vote -> count(vote, changes));
         changes.addAll(components.finality.applied(block.id(), components.out));
         changes.addAll(certificates.evaluate());

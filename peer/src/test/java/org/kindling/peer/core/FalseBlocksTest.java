@@ -108,6 +108,23 @@ final class FalseBlocksTest {
     }
 
     @Test
+    void aForgedCopyOfACountedVoteIsRefused() {
+        one.hear(link, new Message.FullBlock(chain.grow()));
+        Vote counted = chain.votes(FOUNDERS.get(0)).get(0);
+        one.hear(link, new Message.Votes(List.of(counted)));
+        one.serve();
+        before = one.peer.view().head();
+        assertThat(one.peer.view().backing(before.block())).isPositive();
+        Vote forged =
+                new Vote(counted.content(), counted.validator(), FOUNDERS.get(1).sign(Hash.ZERO));
+        Block honest = chain.grow();
+
+        assertRefused(
+                signedAgain(honest, new BlockVotes(List.of(forged), List.of()), proposerOf(honest)),
+                Fault.BLOCK_VOTE_FORGED);
+    }
+
+    @Test
     void forgedEvidenceIsRefused() {
         KeyPair attacker = FOUNDERS.get(0);
         Vote one = vote(SPEC.branch(), 1).sign(attacker);

@@ -86,6 +86,21 @@ final class VoteHandlerTest {
     }
 
     @Test
+    void aCountedVoteIsNotCheckedAgainInABlock() {
+        show(chain.grow(VOTER, FOUNDERS.get(1)));
+        send(chain.votes(VOTER).get(0));
+        one.serve();
+        Block next = chain.grow();
+        long before = one.rule.checks();
+
+        show(next);
+
+        assertThat(next.votes().cast()).hasSize(2);
+        assertThat(one.peer.view().head().block()).isEqualTo(next.id());
+        assertThat(one.rule.checks() - before).as("checks of votes").isOne();
+    }
+
+    @Test
     void aForgedVoteClosesTheLinkAndDoesNotCount() {
         Vote honest = chain.votes(VOTER).get(0);
 

@@ -19,7 +19,6 @@ import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.ledger.Transaction;
 
 /**
  * Takes bodies from arrival into the chain: checks them in parallel, applies each after its parent.
@@ -77,11 +76,9 @@ final class BodyHandler {
         return damaged.contains(id);
     }
 
-    Verdict offer(Block block, List<Transaction> others, Outbox outbox) {
+    Verdict offer(Block block, Unverified others, Outbox outbox) {
         if (damaged.remove(block.id())) {
-            pending.put(block, Stage.CHECKING);
-            outbox.compute(new CheckBody(block, signatures.unknown(others)));
-            return Verdict.ACCEPTED;
+            return check(block, others, outbox);
         }
         Optional<BlockNode> found = tree.find(block.id());
         if (found.isEmpty()) {
@@ -101,8 +98,12 @@ final class BodyHandler {
             expectedBytes = Math.max(expectedBytes, BlockMemoryUse.bytes(block));
             return new Verdict.Waiting(Obstacle.TOO_MANY_BLOCKS);
         }
+        return check(block, others, outbox);
+    }
+
+    private Verdict check(Block block, Unverified others, Outbox outbox) {
         pending.put(block, Stage.CHECKING);
-        outbox.compute(new CheckBody(block, signatures.unknown(others)));
+        outbox.compute(new CheckBody(block, new Unverified(signatures.unknown(others.transactions()), others.votes())));
         return Verdict.ACCEPTED;
     }
 

@@ -29,7 +29,6 @@ import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
-import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
@@ -387,15 +386,13 @@ public final class Chain {
      * has started.
      */
     public Verdict offerBody(Block block, Outbox outbox) {
-        return offerBody(block, block.transactions(), outbox);
+        return offerBody(block, Unverified.allOf(block), outbox);
     }
 
     /**
-     * As {@link #offerBody(Block, Outbox)}, if this peer has checked the signatures of some transactions before.
-     *
-     * @param others those of which that is not certain
+     * As {@link #offerBody(Block, Outbox)}, if this peer has checked the signatures of some parts before.
      */
-    public Verdict offerBody(Block block, List<Transaction> others, Outbox outbox) {
+    public Verdict offerBody(Block block, Unverified others, Outbox outbox) {
         return bodyHandler.offer(block, others, outbox);
     }
 

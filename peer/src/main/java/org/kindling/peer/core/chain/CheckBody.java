@@ -9,7 +9,6 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
-import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -20,9 +19,9 @@ import org.kindling.protocol.ledger.Transaction;
  * body (CVE-2012-2459). Rationale: transaction ids do not cover signatures, so any peer on the way can replace a
  * signature under a valid header.
  *
- * @param unverified the transactions whose signatures have not been checked here before
+ * @param unverified the parts whose signatures are checked; evidence of guilt always is
  */
-record CheckBody(Block block, List<Transaction> unverified) implements Computation {
+record CheckBody(Block block, Unverified unverified) implements Computation {
     /** Two bodies of one header may differ, at least in their signatures. */
     private record Key(Block block) {}
 
@@ -47,14 +46,12 @@ record CheckBody(Block block, List<Transaction> unverified) implements Computati
         if (hasDuplicates(transactions)) {
             return failed(Fault.BLOCK_TRANSACTION, true);
         }
-        for (Transaction transaction : unverified) {
+        for (Transaction transaction : unverified.transactions()) {
             if (!VerifiedTransaction.isTrulySigned(transaction, rule)) {
                 return failed(Fault.TRANSACTION_FORGED, false);
             }
         }
-        return areSigned(block.votes(), rule)
-                ? new BlockOutcome.BodyPassed(block)
-                : failed(Fault.BLOCK_VOTE_FORGED, true);
+        return areVotesSigned(rule) ? new BlockOutcome.BodyPassed(block) : failed(Fault.BLOCK_VOTE_FORGED, true);
     }
 
     @Override
@@ -71,9 +68,9 @@ record CheckBody(Block block, List<Transaction> unverified) implements Computati
         return new BlockOutcome.BodyFailed(block.id(), fault, isPermanent);
     }
 
-    private static boolean areSigned(BlockVotes votes, SignatureRule rule) {
-        return votes.cast().stream().allMatch(vote -> vote.isTrulySigned(rule))
-                && votes.guilt().stream()
+    private boolean areVotesSigned(SignatureRule rule) {
+        return unverified.votes().stream().allMatch(vote -> vote.isTrulySigned(rule))
+                && block.votes().guilt().stream()
                         .allMatch(proof -> proof.first().isTrulySigned(rule)
                                 && proof.second().isTrulySigned(rule));
     }

@@ -74,7 +74,7 @@ public final class ImportedChain {
     }
 
     private Optional<Fault> bodyFault(Block block) {
-        return new CheckBody(block, block.transactions()).run(signatures) instanceof BlockOutcome.BodyFailed failed
+        return new CheckBody(block, Unverified.allOf(block)).run(signatures) instanceof BlockOutcome.BodyFailed failed
                 ? Optional.of(failed.fault())
                 : replay.fault(block);
     }

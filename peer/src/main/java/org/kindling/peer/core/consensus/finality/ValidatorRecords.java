@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Electorate;
@@ -19,6 +20,10 @@ import org.kindling.protocol.ledger.Validators;
  */
 final class ValidatorRecords {
     private final NavigableMap<PublicKey, ValidatorRecord> all;
+    /** Computed on first use, as {@link #byStake}; every vote asks for them. */
+    private volatile @Nullable Electorate electorate;
+
+    private volatile @Nullable Validators byStake;
 
     private ValidatorRecords(NavigableMap<PublicKey, ValidatorRecord> all) {
         this.all = Collections.unmodifiableNavigableMap(all);
@@ -60,6 +65,15 @@ final class ValidatorRecords {
     }
 
     Electorate electorate() {
+        Electorate known = electorate;
+        if (known == null) {
+            known = computeElectorate();
+            electorate = known;
+        }
+        return known;
+    }
+
+    private Electorate computeElectorate() {
         Validators now = validators(ValidatorRecord::stake, ValidatorRecord::weight);
         return isChanging()
                 ? new Electorate(now, validators(ValidatorRecord::stakeBefore, ValidatorRecord::weightBefore))
@@ -67,7 +81,12 @@ final class ValidatorRecords {
     }
 
     Validators byStake() {
-        return validators(ValidatorRecord::stake, ValidatorRecord::stake);
+        Validators known = byStake;
+        if (known == null) {
+            known = validators(ValidatorRecord::stake, ValidatorRecord::stake);
+            byStake = known;
+        }
+        return known;
     }
 
     private Validators validators(ToLongFunction<ValidatorRecord> stake, ToLongFunction<ValidatorRecord> weight) {
@@ -125,9 +144,10 @@ final class ValidatorRecords {
         return next.isEmpty() ? this : new ValidatorRecords(next);
     }
 
+    /** This object if nothing changes, so that the states of successive blocks share it. */
     ValidatorRecords map(BiFunction<PublicKey, ValidatorRecord, ValidatorRecord> change) {
         NavigableMap<PublicKey, ValidatorRecord> next = new TreeMap<>(all);
         next.replaceAll(change);
-        return new ValidatorRecords(next);
+        return next.equals(all) ? this : new ValidatorRecords(next);
     }
 }

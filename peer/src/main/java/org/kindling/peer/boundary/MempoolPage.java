@@ -1,6 +1,5 @@
 package org.kindling.peer.boundary;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.ledger.Transaction;
@@ -23,12 +22,11 @@ public record MempoolPage(List<Transaction> transactions, Optional<Position> nex
      * @param arrival sequence number since the start of the peer; earlier ones go first at equal fee rates
      */
     public record Position(long feeRate, long arrival) implements Comparable<Position> {
-        private static final Comparator<Position> BEST_FIRST =
-                Comparator.comparingLong(Position::feeRate).reversed().thenComparingLong(Position::arrival);
-
         @Override
         public int compareTo(Position other) {
-            return BEST_FIRST.compare(this, other);
+            return feeRate == other.feeRate
+                    ? Long.compare(arrival, other.arrival)
+                    : Long.compare(other.feeRate, feeRate);
         }
     }
 }

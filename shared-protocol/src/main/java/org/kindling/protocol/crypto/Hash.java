@@ -52,6 +52,15 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
         return digest.hash();
     }
 
+    /** As {@link #tagged(Domain, byte[]...)}, of two hashes and without copies of them. */
+    public static Hash taggedPair(Domain domain, Hash first, Hash second) {
+        Sha256 digest = Sha256.start();
+        domain.addTo(digest);
+        digest.add(first);
+        digest.add(second);
+        return digest.hash();
+    }
+
     /** Writes the SHA-256 hash of the first {@code length} bytes into an array, without other objects. */
     static void sha256(byte[] bytes, int length, byte[] out, int at) {
         Sha256 digest = Sha256.start();

@@ -60,6 +60,15 @@ final class Sha256 {
         }
     }
 
+    void add(Hash part) {
+        if (Hash.SIZE > GATHERED_MAX - count) {
+            digest.update(gathered, 0, count);
+            count = 0;
+        }
+        part.bytes().copyTo(gathered, count);
+        count += Hash.SIZE;
+    }
+
     Hash hash() {
         byte[] hash = new byte[Hash.SIZE];
         end(hash, 0);

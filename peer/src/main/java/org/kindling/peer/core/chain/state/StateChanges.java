@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -16,19 +17,40 @@ final class StateChanges {
     private final Map<Address, Entry> entries = new LinkedHashMap<>();
     private final Function<Address, Account> accounts = this::account;
 
-    /** An account that was read or changed; its key is computed once. */
-    private static final class Entry {
+    /** An account that was read or changed; its key is computed once, and payments create no objects. */
+    static final class Entry {
         private final Hash key;
-        private Account account;
+        private long units;
+        private long nonce;
         private boolean isChanged;
 
         Entry(Hash key, Account account) {
             this.key = key;
-            this.account = account;
+            this.units = account.balance().units();
+            this.nonce = account.nonce();
         }
 
-        void set(Account changed) {
-            account = changed;
+        Account account() {
+            return new Account(Amount.of(units), nonce);
+        }
+
+        long nonce() {
+            return nonce;
+        }
+
+        boolean covers(Amount cost) {
+            return cost.units() <= units;
+        }
+
+        /** Pays for a transaction whose cost it {@link #covers}, and uses its nonce. */
+        void spend(Amount cost) {
+            set(units - cost.units(), nonce + 1);
+        }
+
+        private void set(long newUnits, long newNonce) {
+            ExactNumber.require(newUnits, "amount");
+            units = newUnits;
+            nonce = newNonce;
             isChanged = true;
         }
     }
@@ -38,7 +60,7 @@ final class StateChanges {
     }
 
     Account account(Address address) {
-        return entry(address).account;
+        return entry(address).account();
     }
 
     /** {@link #account} as a function, created once for all transactions of the block. */
@@ -46,7 +68,7 @@ final class StateChanges {
         return accounts;
     }
 
-    private Entry entry(Address address) {
+    Entry entry(Address address) {
         Entry entry = entries.get(address);
         if (entry == null) {
             Hash key = address.stateKey();
@@ -57,13 +79,13 @@ final class StateChanges {
     }
 
     void put(Address address, Account account) {
-        entry(address).set(account);
+        entry(address).set(account.balance().units(), account.nonce());
     }
 
     /** Adds existing units, so the balance stays below the supply. */
     void credit(Address address, Amount amount) {
         Entry entry = entry(address);
-        entry.set(new Account(entry.account.balance().plus(amount), entry.account.nonce()));
+        entry.set(entry.units + amount.units(), entry.nonce);
     }
 
     /** Removes units that the account has. */
@@ -76,7 +98,7 @@ final class StateChanges {
         List<TrieLeaf> changed = new ArrayList<>();
         entries.forEach((address, entry) -> {
             if (entry.isChanged) {
-                changed.add(new TrieLeaf(entry.key, address, entry.account));
+                changed.add(new TrieLeaf(entry.key, address, entry.account()));
             }
         });
         return before.withAll(changed);

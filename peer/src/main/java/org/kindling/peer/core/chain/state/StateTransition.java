@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -104,8 +103,9 @@ public final class StateTransition {
             if (fault.isPresent()) {
                 return new Result.Refused(transaction.id(), fault.get());
             }
-            for (Payment payment : transaction.body().payload().fold(PAYMENTS)) {
-                changes.credit(payment.to(), payment.amount());
+            List<Payment> payments = transaction.body().payload().fold(PAYMENTS);
+            for (int i = 0; i < payments.size(); i++) {
+                changes.credit(payments.get(i).to(), payments.get(i).amount());
             }
             payloads.apply(changes, stakes, transaction, height);
             income = income.plus(transaction.body().fee());
@@ -122,8 +122,7 @@ public final class StateTransition {
         if (height.isAbove(transaction.body().expiry())) {
             return Optional.of(Fault.TRANSACTION_EXPIRED);
         }
-        Address sender = transaction.sender();
-        Account account = changes.account(sender);
+        StateChanges.Entry account = changes.entry(transaction.sender());
         long nonce = transaction.body().nonce();
         if (nonce != account.nonce()) {
             return Optional.of(nonce < account.nonce() ? Fault.NONCE_USED : Fault.NONCE_TOO_FAR);
@@ -133,10 +132,10 @@ public final class StateTransition {
             return fault;
         }
         Amount cost = transaction.cost();
-        if (account.balance().isLessThan(cost)) {
+        if (!account.covers(cost)) {
             return Optional.of(Fault.BALANCE_TOO_LOW);
         }
-        changes.put(sender, new Account(account.balance().minus(cost), nonce + 1));
+        account.spend(cost);
         return Optional.empty();
     }
 }

@@ -30,7 +30,7 @@ final class TrieBranch extends TrieNode {
     }
 
     static Hash join(Hash left, Hash right) {
-        return Hash.tagged(Domain.STATE_NODE, left.toArray(), right.toArray());
+        return Hash.taggedPair(Domain.STATE_NODE, left, right);
     }
 
     @Override

@@ -252,8 +252,8 @@ public final class Gossip {
     }
 
     /**
-     * Declines a large block, whose body is valid, from the mesh members that may have it soon, too (IDONTWANT). Most
-     * of them would otherwise send it while this peer is still applying it.
+     * Declines a large block, whose body is valid, from the mesh members that may still send it (IDONTWANT). Most
+     * of them would otherwise do so while this peer is still applying it, first those that have declined it themselves.
      */
     public void decline(Block block, Outbox out) {
         if (block.transactions().size() * Long.BYTES < limits.dontWantBytes()) {
@@ -261,7 +261,7 @@ public final class Gossip {
         }
         Message message = new Message.IDontWant(List.of(block.id()));
         for (GossipLink member : mesh.members()) {
-            if (member.lacksBlock(block.id())) {
+            if (member.maySendBlock(block.id())) {
                 out.send(member.link(), message);
             }
         }

@@ -64,8 +64,13 @@ final class GossipLink {
         blocks.add(block);
     }
 
+    /** Whether it may still send this block: it has neither sent it nor received it from this peer. */
+    boolean maySendBlock(Hash block) {
+        return !blocks.contains(block);
+    }
+
     boolean lacksBlock(Hash block) {
-        return !blocks.contains(block) && !declined.contains(block);
+        return maySendBlock(block) && !declined.contains(block);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.kindling.peer.core.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -307,6 +308,23 @@ class GossipTest {
 
         assertThat(first).containsExactlyInAnyOrder(link(0), link(1), link(3));
         assertThat(receiversOf(Message.CompactBlock.class)).isEmpty();
+    }
+
+    @Test
+    void aLargeBlockIsDeclinedFromAllMembersThatMayStillSendIt() {
+        connect(3);
+        Block block = new Block(
+                new BlockFixture().genesis().header(),
+                Collections.nCopies(LIMITS.dontWantBytes() / Long.BYTES, payment));
+        gossip.noteBlock(link(0), block.id());
+        gossip.heardIDontWant(link(1), new Message.IDontWant(List.of(block.id())));
+
+        gossip.decline(block, out);
+        List<LinkId> declined = receiversOf(Message.IDontWant.class);
+        gossip.relay(block, out);
+
+        assertThat(declined).containsExactlyInAnyOrder(link(1), link(2));
+        assertThat(receiversOf(Message.CompactBlock.class)).containsExactly(link(2));
     }
 
     @Test

@@ -7,13 +7,13 @@ import org.kindling.protocol.ledger.Transaction;
  * Limits the size of own blocks and the transactions that wait for a block, so that blocks stay in time and payments
  * become final soon under any load.
  *
- * <p>The block size follows the rules of TCP congestion control (RFC 5681): it doubles until the first late block,
- * later grows slowly, and is halved when a block is late. Clients may submit while no more waits than the next two
+ * <p>The block size follows the rules of TCP congestion control (RFC 5681): it doubles at first,
+ * later grows slowly, and is halved when two blocks in a row are late or one takes longer than its slot. Clients may submit while no more waits than the next two
  * blocks take.
  *
  * <p>Rationale: each peer sees from the delay of blocks whether the network keeps up, whatever is scarce and wherever.
  * Without limits blocks take longer than a slot, validators build on different ones, and nothing becomes final until
- * the load ends.
+ * the load ends. A single late block shows a pause of one peer, such as a full collection of its heap, and no overload.
  */
 final class CongestionControl {
     private static final int BYTES_AT_START = 128 * 1024;
@@ -35,6 +35,7 @@ final class CongestionControl {
     private double blockBytes = BYTES_AT_START;
     private double growth = FIRST_GROWTH;
     private long pausedUntilMillis;
+    private boolean wasLate;
     /**
      * Size of the waiting transactions that no block can include yet, such as those behind a missing nonce: what was
      * left after the last block that was not full.
@@ -100,11 +101,13 @@ final class CongestionControl {
         if (!isFull) {
             stuckBytes = waitingBytes;
         }
-        if (delayMillis > slotMillis / 2) {
+        boolean isLate = delayMillis > slotMillis / 2;
+        if (isLate && (wasLate || delayMillis > slotMillis)) {
             lower(nowMillis);
-        } else if (isFull) {
+        } else if (isFull && !isLate) {
             blockBytes = Math.min(Block.BYTES_MAX, blockBytes * growth);
         }
+        wasLate = isLate;
     }
 
     private void lower(long nowMillis) {

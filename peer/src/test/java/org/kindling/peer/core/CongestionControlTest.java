@@ -37,12 +37,32 @@ final class CongestionControlTest {
     @Test
     void lateBlocksShrinkButAlwaysHaveRoomForTheLargestTransaction() {
         int before = control.blockBytesMax();
-        full(1, LATE);
+        full(2, LATE);
         assertThat(control.blockBytesMax()).isEqualTo(before / 2);
 
         full(100, LATE);
 
         assertThat(control.blockBytesMax()).isGreaterThanOrEqualTo(Transaction.BYTES_MAX);
+    }
+
+    @Test
+    void singleLateBlocksDoNotShrinkThem() {
+        full(10, IN_TIME);
+
+        for (int i = 0; i < 10; i++) {
+            full(1, LATE);
+            assertThat(control.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
+            full(1, IN_TIME);
+        }
+    }
+
+    @Test
+    void aBlockThatTakesLongerThanItsSlotShrinksThemAtOnce() {
+        int before = control.blockBytesMax();
+
+        full(1, SLOT + 1);
+
+        assertThat(control.blockBytesMax()).isEqualTo(before / 2);
     }
 
     @Test

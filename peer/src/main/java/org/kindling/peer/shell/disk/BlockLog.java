@@ -181,8 +181,18 @@ final class BlockLog implements Archive, Closeable {
 
     /** The frozen block at this height; faster than by id. */
     Optional<Block> frozenBlock(long height) {
+        return frozenBlock(height, true);
+    }
+
+    /** As {@link #frozenBlock(long)}, but checked like a {@link #writtenBlock}: by checksum and id. */
+    Optional<Block> frozenBlockToIndex(long height) {
+        return frozenBlock(height, false);
+    }
+
+    private Optional<Block> frozenBlock(long height, boolean isRootChecked) {
         return frozen.id(height)
-                .flatMap(id -> places.of(id).or(() -> frozenEntry(height)).flatMap(entry -> read(id, entry, true)));
+                .flatMap(id ->
+                        places.of(id).or(() -> frozenEntry(height)).flatMap(entry -> read(id, entry, isRootChecked)));
     }
 
     private Optional<Block> read(Hash id, BlockPlaces.Entry entry, boolean isRootChecked) {

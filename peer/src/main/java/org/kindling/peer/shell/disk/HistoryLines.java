@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.protocol.ledger.Address;
@@ -59,6 +60,41 @@ final class HistoryLines {
             lines.add(line(block, position, Optional.empty(), vote.getKey(), new Flow(Amount.ZERO, vote.getValue())));
         }
         return lines;
+    }
+
+    /**
+     * Visits the address and position of each line of {@link #of}, in the same order.
+     *
+     * <p>Rationale: the index stores nothing else, and the amounts cost more than the positions.
+     */
+    static void forEachPosition(
+            Block block, Amount reward, Map<Address, Amount> votes, BiConsumer<Address, ChainPosition> visitor) {
+        boolean hasEarned = !reward.isZero();
+        int index = 0;
+        for (Transaction transaction : block.transactions()) {
+            forEachAddress(transaction, new ChainPosition(block.height(), index++), visitor);
+            hasEarned |= !transaction.body().fee().isZero();
+        }
+        if (hasEarned) {
+            visitor.accept(block.header().producer(), new ChainPosition(block.height(), index));
+        }
+        for (Address voter : votes.keySet()) {
+            visitor.accept(voter, new ChainPosition(block.height(), ++index));
+        }
+    }
+
+    private static void forEachAddress(
+            Transaction transaction, ChainPosition position, BiConsumer<Address, ChainPosition> visitor) {
+        if (transaction.body().payload() instanceof Payload.Transfer transfer
+                && transfer.payments().size() == 1
+                && !transfer.payments().get(0).to().equals(transaction.sender())) {
+            visitor.accept(transaction.sender(), position);
+            visitor.accept(transfer.payments().get(0).to(), position);
+            return;
+        }
+        for (Address address : flows(transaction).keySet()) {
+            visitor.accept(address, position);
+        }
     }
 
     private static Line line(

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,7 @@ public final class Index implements Closeable {
     private final IndexPath path;
     private final Consumer<DiskReport> reports;
     private final InstantSource clock;
+    private final Executor readers;
     private CleanShutdownMark.Reach reach = CleanShutdownMark.Reach.NOTHING;
     private @Nullable IndexTables tables;
     private Optional<Block> latestRead = Optional.empty();
@@ -72,11 +74,14 @@ public final class Index implements Closeable {
     private boolean isClosed;
     private volatile IndexProgress progress = IndexProgress.following(Height.GENESIS);
 
-    Index(Path folder, BlockLog blocks, NetworkSpec spec, Consumer<DiskReport> reports) throws IOException {
-        this(folder, blocks, spec, reports, InstantSource.system());
-    }
+    /**
+     * What an index needs of the process.
+     *
+     * @param readers reads blocks ahead while the index catches up
+     */
+    record Environment(InstantSource clock, Executor readers) {}
 
-    Index(Path folder, BlockLog blocks, NetworkSpec spec, Consumer<DiskReport> reports, InstantSource clock)
+    Index(Path folder, BlockLog blocks, NetworkSpec spec, Consumer<DiskReport> reports, Environment environment)
             throws IOException {
         PrivateFiles.createFolder(folder);
         this.folder = folder;
@@ -84,7 +89,8 @@ public final class Index implements Closeable {
         this.reward = spec.blockReward();
         this.votes = new VoteRewards(spec);
         this.reports = reports;
-        this.clock = clock;
+        this.clock = environment.clock();
+        this.readers = environment.readers();
         this.path = new IndexPath(blocks::entry);
         Path markPath = folder.resolveSibling(folder.getFileName() + ".clean");
         this.mark = new CleanShutdownMark(markPath, IndexTables.files(folder), reports);
@@ -139,17 +145,8 @@ public final class Index implements Closeable {
     }
 
     private boolean move(IndexTables opened, Hash tip, int max) {
-        int left = max;
-        while (left > 0 && isBelowFrozenEnd()) {
-            Optional<Block> block = blocks.frozenBlock(reach.height() + 1);
-            if (block.isEmpty()) {
-                return false;
-            }
-            path.forget();
-            addBlock(opened, block.get());
-            left--;
-        }
-        if (left == 0 || !path.isFound(tip, reach.height(), opened::blockAt)) {
+        int left = max - addFrozen(opened, max);
+        if (left == 0 || isBelowFrozenEnd() || !path.isFound(tip, reach.height(), opened::blockAt)) {
             return false;
         }
         if (reach.height() > path.fork()) {
@@ -157,17 +154,40 @@ public final class Index implements Closeable {
             left -= Math.toIntExact(reach.height() - end);
             removeAbove(opened, end);
         }
-        while (left > 0 && path.next().isPresent()) {
-            Optional<Block> block = path.next().flatMap(blocks::writtenBlock);
-            if (block.isEmpty()) {
-                path.forget();
-                return false;
-            }
-            addBlock(opened, block.get());
-            path.advance();
-            left--;
-        }
+        addOnPath(opened, left);
         return reach.block().equals(tip);
+    }
+
+    /** @return the number of added blocks */
+    private int addFrozen(IndexTables opened, int max) {
+        int added = 0;
+        try (ReadAhead<Long> reader = new ReadAhead<>(blocks::frozenBlockToIndex, readers)) {
+            for (; added < max && isBelowFrozenEnd(); added++) {
+                long height = reach.height() + 1;
+                boolean isLast = added + 1 == max || height == blocks.frozen().height();
+                Optional<Block> block = reader.read(height, isLast ? Optional.empty() : Optional.of(height + 1));
+                if (block.isEmpty()) {
+                    break;
+                }
+                path.forget();
+                addBlock(opened, block.get());
+            }
+        }
+        return added;
+    }
+
+    private void addOnPath(IndexTables opened, int max) {
+        try (ReadAhead<Hash> reader = new ReadAhead<>(blocks::writtenBlock, readers)) {
+            for (int left = max; left > 0 && path.next().isPresent(); left--) {
+                Optional<Block> block = reader.read(path.next().get(), left == 1 ? Optional.empty() : path.afterNext());
+                if (block.isEmpty()) {
+                    path.forget();
+                    return;
+                }
+                addBlock(opened, block.get());
+                path.advance();
+            }
+        }
     }
 
     /** Whether the next block to add is frozen, so that no search for the path to it is needed. */
@@ -185,12 +205,12 @@ public final class Index implements Closeable {
         for (Transaction transaction : block.transactions()) {
             ChainPosition position = new ChainPosition(block.height(), index++);
             opened.addPlace(transaction.id(), position);
-            PaymentReference.in(transaction)
-                    .ifPresent(found -> opened.addReference(found.payment(), transaction.sender(), position));
+            Optional<PaymentReference> reference = PaymentReference.in(transaction);
+            if (reference.isPresent()) {
+                opened.addReference(reference.get().payment(), transaction.sender(), position);
+            }
         }
-        for (HistoryLines.Line line : lines(block)) {
-            opened.addLine(line.address(), line.entry().position());
-        }
+        HistoryLines.forEachPosition(block, reward, votes.of(block), opened::addLine);
         opened.putBlock(block.height().value(), block.id());
         reach = new CleanShutdownMark.Reach(block.height().value(), block.id());
     }

@@ -73,6 +73,11 @@ final class IndexPath {
         return Optional.ofNullable(ahead.peekFirst());
     }
 
+    /** The block to index after the next one, if there is one. */
+    Optional<Hash> afterNext() {
+        return ahead.stream().skip(1).findFirst();
+    }
+
     /** The next block has been indexed. */
     void advance() {
         ahead.removeFirst();

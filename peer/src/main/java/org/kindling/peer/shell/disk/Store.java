@@ -3,6 +3,7 @@ package org.kindling.peer.shell.disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,12 @@ public final class Store implements Closeable {
             opened.add(blocks);
             SnapshotStore snapshotStore = new SnapshotStore(
                     folder.resolve(FolderInventory.SNAPSHOTS), spec.id(), world.background(), reports);
-            Index index = new Index(folder.resolve("index"), blocks, spec, reports);
+            Index index = new Index(
+                    folder.resolve("index"),
+                    blocks,
+                    spec,
+                    reports,
+                    new Index.Environment(InstantSource.system(), world.background()));
             opened.add(index);
             SmallFile addressBook = new SmallFile(folder.resolve(FolderInventory.ADDRESSES), reports);
             return new Store(spec, blocks, own, addressBook, snapshotStore, index, reports);

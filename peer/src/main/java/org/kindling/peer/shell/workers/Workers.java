@@ -16,7 +16,7 @@ import org.kindling.protocol.crypto.SignatureRule;
 
 /**
  * The threads that all peers of one process share: one for each core for urgent work, one with the lowest priority for
- * mining, some for disks, one for snapshots.
+ * mining, some for disks, one for snapshots and for reading ahead.
  *
  * <p>Urgent work for blocks and votes goes before other urgent work, such as signatures of gossiped transactions and
  * TLS handshakes.

@@ -76,7 +76,12 @@ final class FullDiskIT {
                 mount.resolve("blocks.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports, (file, frozen) -> {})) {
             blocks.append(chain);
             fill(ballast);
-            try (Index index = new Index(mount.resolve("index"), blocks, TestBlocks.SPEC, reports, () -> now[0])) {
+            try (Index index = new Index(
+                    mount.resolve("index"),
+                    blocks,
+                    TestBlocks.SPEC,
+                    reports,
+                    new Index.Environment(() -> now[0], Runnable::run))) {
                 for (int i = 0; i < 5; i++) {
                     assertThat(index.follow(tip, 100)).isFalse();
                 }

@@ -1,10 +1,13 @@
 package org.kindling.peer.shell.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.protocol.Bytes;
@@ -70,6 +73,29 @@ final class HistoryLinesTest {
 
         assertThat(lines(Amount.of(50), first, second)).last().isEqualTo(reward(2, 54, first, second));
         assertThat(lines(Amount.ZERO)).isEmpty();
+    }
+
+    @Test
+    void theIndexGetsTheAddressAndPositionOfEveryLine() {
+        Block full = block(
+                TestBlocks.transaction(1, new Payload.Transfer(List.of(to(PAYEE, 10)))),
+                TestBlocks.transaction(1, new Payload.Transfer(List.of(to(PAYER, 10)))),
+                TestBlocks.transaction(1, new Payload.Transfer(List.of(to(PAYEE, 1), to(PRODUCER, 4), to(PAYEE, 1)))),
+                TestBlocks.transaction(1, new Payload.Inscription(Bytes.of((byte) 1))),
+                TestBlocks.transaction(1, new Payload.Stake(PublicKey.of(new byte[PublicKey.SIZE]), Amount.of(10))));
+        Map<Address, Amount> votes = Map.of(PAYEE, Amount.of(1), PRODUCER, Amount.of(2));
+
+        for (Block block : List.of(full, block())) {
+            for (Amount reward : List.of(Amount.ZERO, Amount.of(50))) {
+                List<Tuple> visited = new ArrayList<>();
+                HistoryLines.forEachPosition(block, reward, votes, (address, at) -> visited.add(tuple(address, at)));
+
+                assertThat(HistoryLines.of(block, reward, votes))
+                        .extracting(
+                                HistoryLines.Line::address, line -> line.entry().position())
+                        .isEqualTo(visited);
+            }
+        }
     }
 
     private static Payment to(Address payee, long amount) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +63,20 @@ final class IndexTest {
             assertKnows(index, trunk);
             assertThat(index.height()).isEqualTo(Height.of(8));
             assertThat(index.transaction(Hash.ZERO)).isEmpty();
+        }
+    }
+
+    @Test
+    void largeBlocksThatAreReadAheadAreIndexedInOrder() throws IOException {
+        List<Block> large = TestBlocks.branch(TestBlocks.GENESIS, 1, 9, 7, ReadAhead.TRANSACTIONS_MIN);
+        blocks.append(large);
+
+        try (Index index = open()) {
+            assertThat(index.follow(large.get(8).id(), 4)).isFalse();
+            assertThat(index.height()).isEqualTo(Height.of(4));
+            assertThat(index.follow(large.get(8).id(), 100)).isTrue();
+
+            assertKnows(index, large);
         }
     }
 
@@ -566,7 +581,12 @@ final class IndexTest {
     }
 
     private Index open() throws IOException {
-        return new Index(folder.resolve("index"), blocks, TestBlocks.SPEC, reports, () -> now);
+        return new Index(
+                folder.resolve("index"),
+                blocks,
+                TestBlocks.SPEC,
+                reports,
+                new Index.Environment(() -> now, ForkJoinPool.commonPool()));
     }
 
     /** Changes the tables without the index, and sets a matching clean mark. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,12 @@ final class StorageBench {
                 assertThat(log.block(chain.get(i * 5).id())).isPresent();
             }
             say("blocks read and checked", 20_000, start);
-            Index index = new Index(folder.resolve("index"), log, TestBlocks.SPEC, reports);
+            Index index = new Index(
+                    folder.resolve("index"),
+                    log,
+                    TestBlocks.SPEC,
+                    reports,
+                    new Index.Environment(InstantSource.system(), Runnable::run));
             start = start();
             assertThat(index.follow(chain.get(19_999).id(), FRAMES)).isTrue();
             say("blocks indexed", 20_000, start);

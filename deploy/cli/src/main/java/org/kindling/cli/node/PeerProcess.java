@@ -18,6 +18,7 @@ public record PeerProcess(Process process) {
     public static final List<String> COMPILER_OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:CICompilerCount=1",
+            "-XX:-UseDynamicNumberOfCompilerThreads",
             "-XX:Tier3MinInvocationThreshold=2",
             "-XX:Tier3CompileThreshold=1000");
 

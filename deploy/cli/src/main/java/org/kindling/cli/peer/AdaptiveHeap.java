@@ -26,14 +26,21 @@ final class AdaptiveHeap {
     /** The launcher starts the JVM with these values. */
     private static final FreePercent IDLE = new FreePercent(15, 20);
 
-    private static final FreePercent BUSY = new FreePercent(55, 60);
+    /**
+     * For the first growth. Rationale: the young generation is a fixed share of the old one, and a collection of a small
+     * one falls into the work on nearly every large block.
+     */
+    private static final FreePercent GROWING = new FreePercent(80, 85);
+
+    private static final long GROWING_BYTES_MAX = 32L << 20;
+    private static final FreePercent BUSY = new FreePercent(55, 85);
     /** With more in use, a full collection could delay a vote. */
     private static final long COLLECTED_BYTES_MAX = 256L << 20;
 
     private static final long INTERVAL_MILLIS = 1_000;
 
     private final LoadPhases phases = new LoadPhases();
-    private boolean hasRoom;
+    private volatile FreePercent free = IDLE;
 
     /** Free share of the old generation after a full collection. */
     private record FreePercent(int min, int max) {}
@@ -50,7 +57,10 @@ final class AdaptiveHeap {
     }
 
     private void endSecond(Vertx vertx) {
-        Optional<LoadPhases.Phase> next = phases.endSecond(Runtime.getRuntime().totalMemory());
+        long heapBytes = Runtime.getRuntime().totalMemory();
+        boolean hasGrown = free.equals(GROWING) && heapBytes > GROWING_BYTES_MAX;
+        Optional<LoadPhases.Phase> next =
+                phases.endSecond(heapBytes).or(() -> hasGrown ? Optional.of(LoadPhases.Phase.BUSY) : Optional.empty());
         next.ifPresent(phase -> vertx.executeBlocking(Executors.callable(() -> enter(phase)))
                 .onFailure(failure -> LOG.debug("this JVM cannot resize its heap", failure)));
     }
@@ -63,18 +73,18 @@ final class AdaptiveHeap {
     }
 
     private synchronized void enter(LoadPhases.Phase phase) {
+        Runtime jvm = Runtime.getRuntime();
         if (phase == LoadPhases.Phase.BUSY) {
-            set(FREE_MAX, BUSY.max);
-            set(FREE_MIN, BUSY.min);
-            hasRoom = true;
+            free = jvm.totalMemory() > GROWING_BYTES_MAX ? BUSY : GROWING;
+            set(FREE_MAX, free.max);
+            set(FREE_MIN, free.min);
             return;
         }
-        if (hasRoom) {
+        if (!free.equals(IDLE)) {
             set(FREE_MIN, IDLE.min);
             set(FREE_MAX, IDLE.max);
-            hasRoom = false;
+            free = IDLE;
         }
-        Runtime jvm = Runtime.getRuntime();
         if (jvm.totalMemory() - jvm.freeMemory() <= COLLECTED_BYTES_MAX) {
             jvm.gc();
         }

@@ -8,8 +8,8 @@ import org.kindling.protocol.ledger.Transaction;
  * become final soon under any load.
  *
  * <p>The block size follows the rules of TCP congestion control (RFC 5681): it doubles at first,
- * later grows slowly, and is halved when two blocks in a row are late or one takes longer than its slot. Clients may submit while no more waits than the next two
- * blocks take.
+ * later grows slowly, and is halved when two blocks in a row are late or one takes longer than its slot. Clients may
+ * submit while no more waits than the next two blocks take.
  *
  * <p>Rationale: each peer sees from the delay of blocks whether the network keeps up, whatever is scarce and wherever.
  * Without limits blocks take longer than a slot, validators build on different ones, and nothing becomes final until

@@ -21,8 +21,8 @@ import org.kindling.protocol.schema.VoteContentMessage;
 import org.kindling.protocol.schema.VoteMessage;
 
 /**
- * Decodes blocks, votes, and transactions with the usual payloads, in one pass over their bytes. Everything else, valid or
- * not, is left to {@link LedgerReader}.
+ * Decodes blocks, votes, and transactions with the usual payloads, in one pass over their bytes. Everything else, valid
+ * or not, is left to {@link LedgerReader}.
  *
  * <p>Rationale: a peer decodes each payment several times. The general way builds protobuf objects and encodes the
  * result twice, for the id and for the canonical rule, which took more time than all hashes together.

@@ -27,8 +27,8 @@ final class AdaptiveHeap {
     private static final FreePercent IDLE = new FreePercent(15, 20);
 
     /**
-     * For the first growth. Rationale: the young generation is a fixed share of the old one, and a collection of a small
-     * one falls into the work on nearly every large block.
+     * For the first growth. Rationale: the young generation is a fixed share of the old one, and a collection of a
+     * small one falls into the work on nearly every large block.
      */
     private static final FreePercent GROWING = new FreePercent(80, 85);
 

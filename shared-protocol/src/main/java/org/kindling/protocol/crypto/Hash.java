@@ -52,6 +52,14 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
         return digest.hash();
     }
 
+    /** As {@link #tagged(Domain, byte[]...)}, of the first {@code length} bytes, and into the first 32 of the array. */
+    public static void tagInPlace(Domain domain, byte[] bytes, int length) {
+        Sha256 digest = Sha256.start();
+        domain.addTo(digest);
+        digest.add(bytes, 0, length);
+        digest.end(bytes, 0);
+    }
+
     /** As {@link #tagged(Domain, byte[]...)}, of two hashes and without copies of them. */
     public static Hash taggedPair(Domain domain, Hash first, Hash second) {
         Sha256 digest = Sha256.start();

@@ -98,7 +98,7 @@ final class StateChanges {
         List<TrieLeaf> changed = new ArrayList<>();
         entries.forEach((address, entry) -> {
             if (entry.isChanged) {
-                changed.add(new TrieLeaf(entry.key, address, entry.account()));
+                changed.add(new TrieLeaf(entry.key, address, entry.units, entry.nonce));
             }
         });
         return before.withAll(changed);

@@ -1,7 +1,6 @@
 package org.kindling.peer.core.chain.state;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,8 @@ public final class StateTrie implements StateImage {
         }
         List<TrieLeaf> leaves = new ArrayList<>();
         image.forEach((address, account) -> leaves.add(new TrieLeaf(address, account)));
-        leaves.removeIf(leaf -> leaf.account().equals(Account.EMPTY));
-        leaves.sort(Comparator.comparing(TrieLeaf::key));
+        leaves.removeIf(TrieLeaf::isEmpty);
+        leaves.sort(TrieLeaf::compare);
         return new StateTrie(TrieNode.over(leaves, 0));
     }
 
@@ -63,7 +62,7 @@ public final class StateTrie implements StateImage {
         for (int depth = 0; node instanceof TrieBranch branch; depth++) {
             node = TrieNode.bit(key, depth) == 0 ? branch.left() : branch.right();
         }
-        return node instanceof TrieLeaf leaf && leaf.key().equals(key) ? leaf.account() : Account.EMPTY;
+        return node instanceof TrieLeaf leaf && leaf.hasKey(key) ? leaf.account() : Account.EMPTY;
     }
 
     /** A copy of this trie with one account changed. */
@@ -75,12 +74,10 @@ public final class StateTrie implements StateImage {
 
     /** A copy of this trie with several accounts changed. */
     StateTrie withAll(List<TrieLeaf> changed) {
-        TrieLeaf[] leaves = changed.stream()
-                .filter(leaf -> !leaf.account().equals(Account.EMPTY))
-                .toArray(TrieLeaf[]::new);
+        TrieLeaf[] leaves = changed.stream().filter(leaf -> !leaf.isEmpty()).toArray(TrieLeaf[]::new);
         TrieNode node = TrieNode.putAll(top, leaves, 0, leaves.length, 0);
         for (TrieLeaf leaf : leaves.length == changed.size() ? List.<TrieLeaf>of() : changed) {
-            node = leaf.account().equals(Account.EMPTY) ? TrieNode.remove(node, leaf.key(), 0) : node;
+            node = leaf.isEmpty() ? TrieNode.remove(node, leaf.key(), 0) : node;
         }
         return new StateTrie(node);
     }

@@ -34,8 +34,12 @@ final class TrieBranch extends TrieNode {
     }
 
     @Override
-    Hash computeHash() {
-        return join(hashOf(left), hashOf(right));
+    void computeHash(byte[] buffer) {
+        cacheHash(left, buffer);
+        cacheHash(right, buffer);
+        writeHash(left, buffer, 0);
+        writeHash(right, buffer, Hash.SIZE);
+        Hash.tagInPlace(Domain.STATE_NODE, buffer, 2 * Hash.SIZE);
     }
 
     @Override

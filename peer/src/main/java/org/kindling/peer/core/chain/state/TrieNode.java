@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.state;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -11,11 +12,18 @@ import org.kindling.protocol.ledger.Address;
  * A node of the state trie; an empty subtree is null. Recursion is at most 256 levels deep, the number of bits of a
  * key.
  *
- * <p>The hash is computed on first use and cached. Several threads may compute it at once: they get the same value, and
- * a {@link Hash} is safe to publish without a lock.
+ * <p>The hash is computed on first use and cached. Several threads may compute it at once: they write the same value.
+ *
+ * <p>A node is one object, with hashes as four numbers each. Rationale: that takes less than half of the memory, and in
+ * a large trie each further object on a path is a cache miss.
  */
 abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
-    private @Nullable Hash hash;
+    private long hash0;
+    private long hash1;
+    private long hash2;
+    private long hash3;
+    /** Written after the hash. */
+    private volatile boolean isHashed;
 
     static Hash hashOf(@Nullable TrieNode node) {
         return node == null ? Hash.ZERO : node.hash();
@@ -30,16 +38,68 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
         return key.bytes().at(depth >>> 3) >>> (7 - (depth & 7)) & 1;
     }
 
-    final Hash hash() {
-        Hash known = hash;
-        if (known == null) {
-            known = computeHash();
-            hash = known;
-        }
-        return known;
+    /** One of the four quarters of a hash, big-endian. */
+    static long word(Hash hash, int index) {
+        return hash.bytes().longAt(index * Long.BYTES);
     }
 
-    abstract Hash computeHash();
+    static Hash hashOfWords(long first, long second, long third, long fourth) {
+        byte[] bytes = new byte[Hash.SIZE];
+        writeWords(bytes, 0, first, second, third, fourth);
+        return new Hash(Bytes.wrap(bytes));
+    }
+
+    static void writeWords(byte[] out, int at, long first, long second, long third, long fourth) {
+        writeWord(out, at, first);
+        writeWord(out, at + Long.BYTES, second);
+        writeWord(out, at + 2 * Long.BYTES, third);
+        writeWord(out, at + 3 * Long.BYTES, fourth);
+    }
+
+    /** Rationale: without the optimising compiler, a {@code ByteBuffer} takes as long as the hash function. */
+    static void writeWord(byte[] out, int at, long word) {
+        writeInt(out, at, (int) (word >>> Integer.SIZE));
+        writeInt(out, at + Integer.BYTES, (int) word);
+    }
+
+    static void writeInt(byte[] out, int at, int number) {
+        out[at] = (byte) (number >>> 24);
+        out[at + 1] = (byte) (number >>> 16);
+        out[at + 2] = (byte) (number >>> 8);
+        out[at + 3] = (byte) number;
+    }
+
+    final Hash hash() {
+        if (!isHashed) {
+            cacheHash(this, new byte[TrieLeaf.HASHED_BYTES]);
+        }
+        return hashOfWords(hash0, hash1, hash2, hash3);
+    }
+
+    /** @param buffer room for the input of one hash, used for one node after another */
+    static void cacheHash(@Nullable TrieNode node, byte[] buffer) {
+        if (node != null && !node.isHashed) {
+            node.computeHash(buffer);
+            Bytes computed = Bytes.wrap(buffer);
+            node.hash0 = computed.longAt(0);
+            node.hash1 = computed.longAt(Long.BYTES);
+            node.hash2 = computed.longAt(2 * Long.BYTES);
+            node.hash3 = computed.longAt(3 * Long.BYTES);
+            node.isHashed = true;
+        }
+    }
+
+    /** Writes the hash of a subtree, after {@link #cacheHash}. */
+    static void writeHash(@Nullable TrieNode node, byte[] out, int at) {
+        if (node == null) {
+            writeWords(out, at, 0, 0, 0, 0);
+        } else {
+            writeWords(out, at, node.hash0, node.hash1, node.hash2, node.hash3);
+        }
+    }
+
+    /** Leaves the hash at the beginning of the buffer. */
+    abstract void computeHash(byte[] buffer);
 
     abstract long accounts();
 
@@ -51,12 +111,12 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
             return leaf;
         }
         if (node instanceof TrieBranch branch) {
-            return bit(leaf.key(), depth) == 0
+            return leaf.keyBit(depth) == 0
                     ? new TrieBranch(put(branch.left(), leaf, depth + 1), branch.right())
                     : new TrieBranch(branch.left(), put(branch.right(), leaf, depth + 1));
         }
         TrieLeaf other = (TrieLeaf) node;
-        return other.key().equals(leaf.key()) ? leaf : split(other, leaf, depth);
+        return other.hasKeyOf(leaf) ? leaf : split(other, leaf, depth);
     }
 
     /**
@@ -84,7 +144,7 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
         int middle = from;
         for (int i = from; i < to; i++) {
             TrieLeaf leaf = leaves[i];
-            if (bit(leaf.key(), depth) == 0) {
+            if (leaf.keyBit(depth) == 0) {
                 leaves[i] = leaves[middle];
                 leaves[middle++] = leaf;
             }
@@ -95,13 +155,13 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
     /** Creates branches from this depth down to the first bit in which the two keys differ. */
     private static TrieNode split(TrieLeaf one, TrieLeaf other, int depth) {
         int splitDepth = depth;
-        while (bit(one.key(), splitDepth) == bit(other.key(), splitDepth)) {
+        while (one.keyBit(splitDepth) == other.keyBit(splitDepth)) {
             splitDepth++;
         }
-        boolean isOneLeft = bit(one.key(), splitDepth) == 0;
+        boolean isOneLeft = one.keyBit(splitDepth) == 0;
         TrieNode node = isOneLeft ? new TrieBranch(one, other) : new TrieBranch(other, one);
         for (int above = splitDepth - 1; above >= depth; above--) {
-            node = bit(one.key(), above) == 0 ? new TrieBranch(node, null) : new TrieBranch(null, node);
+            node = one.keyBit(above) == 0 ? new TrieBranch(node, null) : new TrieBranch(null, node);
         }
         return node;
     }
@@ -113,7 +173,7 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
                     ? joined(remove(branch.left(), key, depth + 1), branch.right())
                     : joined(branch.left(), remove(branch.right(), key, depth + 1));
         }
-        return node instanceof TrieLeaf leaf && !leaf.key().equals(key) ? leaf : null;
+        return node instanceof TrieLeaf leaf && !leaf.hasKey(key) ? leaf : null;
     }
 
     private static @Nullable TrieNode joined(@Nullable TrieNode left, @Nullable TrieNode right) {
@@ -135,7 +195,7 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
         int high = sorted.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (bit(sorted.get(middle).key(), depth) == 0) {
+            if (sorted.get(middle).keyBit(depth) == 0) {
                 low = middle + 1;
             } else {
                 high = middle;

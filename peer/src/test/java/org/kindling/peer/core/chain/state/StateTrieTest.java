@@ -37,6 +37,22 @@ final class StateTrieTest {
     }
 
     @Test
+    void aLeafKeepsEveryBitOfItsKeyAndAddress() {
+        for (int number = 0; number < 50; number++) {
+            Address address = address(number);
+
+            TrieLeaf leaf = new TrieLeaf(address, new Account(Amount.of(Amount.MAX_UNITS), 3));
+
+            assertThat(leaf.address()).isEqualTo(address);
+            assertThat(leaf.key()).isEqualTo(address.stateKey());
+            assertThat(leaf.hash()).isEqualTo(leaf(address, leaf.account()));
+            for (int depth = 0; depth < Hash.SIZE * Byte.SIZE; depth++) {
+                assertThat(leaf.keyBit(depth)).isEqualTo(TrieNode.bit(address.stateKey(), depth));
+            }
+        }
+    }
+
+    @Test
     void twoAccountsBranchAtTheFirstBitInWhichTheirKeysDiffer() {
         Account account = new Account(Amount.of(7), 3);
         Address one = address(1);

@@ -342,7 +342,8 @@ final class BlockHandler {
                                 nowMillis - block.header().timeMillis(),
                                 block.sizeBytes(),
                                 ownBlocks.containsKey(block.id())),
-                        components.mempool.bytes(),
+                        new CongestionControl.Backlog(
+                                components.mempool.bytes(), components.mempool.readyBytes(components.chain.state())),
                         nowMillis);
             }
         });

@@ -7,9 +7,10 @@ import org.kindling.protocol.ledger.Transaction;
  * Limits the size of own blocks and the transactions that wait for a block, so that blocks stay in time and payments
  * become final soon under any load.
  *
- * <p>The block size follows the rules of TCP congestion control (RFC 5681): it doubles at first,
- * later grows slowly, and is halved when two blocks in a row are late or one takes longer than its slot. Clients may
- * submit while no more waits than the next two blocks take.
+ * <p>The block size follows the rules of TCP congestion control (RFC 5681): it is halved when two blocks in a row are
+ * late or one takes longer than its slot. A block in time, of any validator, allows blocks of twice its size at first,
+ * later of a little more than its size, unless twice its delay would still be in time. Clients may submit while no more
+ * waits than the next two blocks take.
  *
  * <p>Rationale: each peer sees from the delay of blocks whether the network keeps up, whatever is scarce and wherever.
  * Without limits blocks take longer than a slot, validators build on different ones, and nothing becomes final until
@@ -17,14 +18,14 @@ import org.kindling.protocol.ledger.Transaction;
  */
 final class CongestionControl {
     private static final int BYTES_AT_START = 128 * 1024;
-    private static final double FIRST_GROWTH = 2;
+    private static final double FAST_GROWTH = 2;
     private static final double GROWTH = 1.2;
     /** Slots until a lower limit shows its effect. */
     private static final int EFFECTIVE_AFTER = 4;
     /** Older blocks were fetched while syncing and say nothing about the load. */
     private static final int SLOTS_MAX = 32;
-    /** Share of the limit from which a block counts as full. */
-    private static final double FULL = 0.9;
+    /** Half of the least limit: the proposer of a smaller block had room for more. */
+    private static final int SPARSE_BYTES = Transaction.BYTES_MAX / 2;
 
     private static final int BLOCKS_WAITING_MAX = 2;
     /** Smaller blocks are late for other reasons, such as a wrong clock. */
@@ -33,12 +34,12 @@ final class CongestionControl {
     private final long slotMillis;
     private final StandInWait standInWait;
     private double blockBytes = BYTES_AT_START;
-    private double growth = FIRST_GROWTH;
+    private double growth = FAST_GROWTH;
     private long pausedUntilMillis;
     private boolean wasLate;
     /**
-     * Size of the waiting transactions that no block can include yet, such as those behind a missing nonce: what was
-     * left after the last block that was not full.
+     * Size of the waiting transactions that no block will include soon: those behind a missing nonce, and all that a
+     * sparse block has left.
      */
     private long stuckBytes;
 
@@ -73,6 +74,14 @@ final class CongestionControl {
      */
     record Arrival(long delayMillis, int bytes, boolean isOwn) {}
 
+    /**
+     * The transactions that still wait after a block.
+     *
+     * @param bytes size of all
+     * @param readyBytes size of those that are not behind a missing nonce
+     */
+    record Backlog(long bytes, long readyBytes) {}
+
     /** @param slotMillis duration of a slot; 0 where validators do not take turns, which means no limits */
     CongestionControl(long slotMillis) {
         this.slotMillis = slotMillis;
@@ -88,24 +97,23 @@ final class CongestionControl {
         return slotMillis == 0 || waitingBytes - stuckBytes < BLOCKS_WAITING_MAX * blockBytes;
     }
 
-    /** @param waitingBytes size of the transactions that still wait after this block */
-    void applied(Arrival block, long waitingBytes, long nowMillis) {
+    void applied(Arrival block, Backlog backlog, long nowMillis) {
         if (block.delayMillis() > SLOTS_MAX * slotMillis) {
             return;
         }
         long delayMillis = block.bytes() < LOAD_BYTES ? 0 : block.delayMillis();
-        if (!block.isOwn()) {
+        if (!block.isOwn() && block.bytes() >= LOAD_BYTES) {
             standInWait.measured(delayMillis);
         }
-        boolean isFull = block.bytes() >= FULL * blockBytes;
-        if (!isFull) {
-            stuckBytes = waitingBytes;
-        }
+        stuckBytes = backlog.bytes() - (block.bytes() < SPARSE_BYTES ? 0 : backlog.readyBytes());
         boolean isLate = delayMillis > slotMillis / 2;
         if (isLate && (wasLate || delayMillis > slotMillis)) {
             lower(nowMillis);
-        } else if (isFull && !isLate) {
-            blockBytes = Math.min(Block.BYTES_MAX, blockBytes * growth);
+        } else if (!isLate) {
+            // The delay of an own block does not include the way to other peers.
+            boolean isEarly = !block.isOwn() && delayMillis <= slotMillis / 4;
+            double proven = block.bytes() * (isEarly ? FAST_GROWTH : growth);
+            blockBytes = Math.min(Block.BYTES_MAX, Math.max(blockBytes, proven));
         }
         wasLate = isLate;
     }
@@ -121,9 +129,12 @@ final class CongestionControl {
     /**
      * How long after the beginning of its turn a stand-in waits for the block of an earlier one; 0 without load.
      * Rationale: if all made blocks because one is late, that would add to the load and leave several branches.
+     * Small blocks do not shorten the wait, because they say nothing about the next large one.
+     *
+     * @param waitingBytes size of all waiting transactions
      */
-    long standInWaitMillis() {
-        return standInWait.millis();
+    long standInWaitMillis(long waitingBytes) {
+        return waitingBytes < LOAD_BYTES ? 0 : standInWait.millis();
     }
 
     /** Upper bound for the size of the transactions in an own block. */

@@ -109,7 +109,7 @@ final class PeerComponents {
                         setup.spec(),
                         templates,
                         chain::votesInBlocks,
-                        () -> congestion.standInWaitMillis(),
+                        () -> congestion.standInWaitMillis(mempool.bytes()),
                         setup.validator(),
                         setup.rewardTo(),
                         nowMillis);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.core.CongestionControl.Arrival;
+import org.kindling.peer.core.CongestionControl.Backlog;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -12,6 +13,7 @@ final class CongestionControlTest {
     private static final long IN_TIME = 100;
     private static final long LATE = 900;
     private static final int LOADED = 100_000;
+    private static final Backlog NONE = new Backlog(0, 0);
 
     private long now = 1_000_000;
     private final CongestionControl control = new CongestionControl(SLOT);
@@ -19,7 +21,7 @@ final class CongestionControlTest {
     private void full(int blocks, long delayMillis) {
         for (int i = 0; i < blocks; i++) {
             now += SLOT;
-            control.applied(new Arrival(delayMillis, control.blockBytesMax(), false), 0, now);
+            control.applied(new Arrival(delayMillis, control.blockBytesMax(), false), NONE, now);
         }
     }
 
@@ -87,23 +89,73 @@ final class CongestionControlTest {
         long stuck = 100L * Block.BYTES_MAX;
         assertThat(control.hasRoom(stuck)).isFalse();
 
-        control.applied(new Arrival(IN_TIME, 0, false), stuck, now);
+        control.applied(new Arrival(IN_TIME, 0, false), new Backlog(stuck, stuck), now);
 
         assertThat(control.hasRoom(stuck)).isTrue();
         assertThat(control.hasRoom(stuck + 2L * control.blockBytesMax())).isFalse();
     }
 
     @Test
+    void transactionsBehindAMissingNonceDoNotKeepOthersOutWhileBlocksAreLarge() {
+        long stuck = 100L * Block.BYTES_MAX;
+
+        control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(stuck, 0), now);
+
+        assertThat(control.hasRoom(stuck)).isTrue();
+    }
+
+    @Test
+    void theSmallerBlockOfAnotherValidatorDoesNotLetTheBacklogGrow() {
+        full(10, IN_TIME);
+        long backlog = 2L * Block.BYTES_MAX;
+
+        control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(backlog, backlog), now);
+
+        assertThat(control.hasRoom(backlog)).isFalse();
+    }
+
+    @Test
+    void anEarlyBlockOfAnotherValidatorAllowsTwiceItsSizeAfterLateOnes() {
+        full(100, LATE);
+
+        control.applied(new Arrival(SLOT / 4, LOADED, false), NONE, now);
+
+        assertThat(control.blockBytesMax()).isEqualTo(2 * LOADED);
+    }
+
+    @Test
+    void ownBlocksAndThoseJustInTimeAllowLittleMoreThanTheirSizeAfterLateOnes() {
+        full(100, LATE);
+
+        control.applied(new Arrival(1, LOADED, true), NONE, now);
+        control.applied(new Arrival(SLOT / 2, LOADED, false), NONE, now);
+
+        assertThat(control.blockBytesMax()).isEqualTo(LOADED * 6 / 5);
+    }
+
+    @Test
+    void afterEmptyBlocksAStandInWaitsForALargeBlockButNotForASmallOne() {
+        full(10, IN_TIME);
+
+        for (int i = 0; i < 100; i++) {
+            control.applied(new Arrival(1, 0, false), NONE, now);
+        }
+
+        assertThat(control.standInWaitMillis(LOADED)).isGreaterThanOrEqualTo(IN_TIME);
+        assertThat(control.standInWaitMillis(500)).isZero();
+    }
+
+    @Test
     void aStandInWaitsLongerThanBlocksUsuallyTake() {
-        assertThat(control.standInWaitMillis()).isZero();
+        assertThat(control.standInWaitMillis(LOADED)).isZero();
 
         for (int i = 0; i < 20; i++) {
-            control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), 0, now);
+            control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
         }
-        assertThat(control.standInWaitMillis()).isBetween(140L, 250L);
+        assertThat(control.standInWaitMillis(LOADED)).isBetween(140L, 250L);
 
         full(20, 5 * SLOT);
-        assertThat(control.standInWaitMillis()).isEqualTo(SLOT / 2);
+        assertThat(control.standInWaitMillis(LOADED)).isEqualTo(SLOT / 2);
     }
 
     @Test
@@ -112,11 +164,11 @@ final class CongestionControlTest {
 
         for (int i = 0; i < 50; i++) {
             now += SLOT;
-            control.applied(new Arrival(LATE, 500, false), 0, now);
+            control.applied(new Arrival(LATE, 500, false), NONE, now);
         }
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.standInWaitMillis()).isZero();
+        assertThat(control.standInWaitMillis(LOADED)).isZero();
     }
 
     @Test
@@ -126,7 +178,7 @@ final class CongestionControlTest {
         full(50, 100 * SLOT);
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.standInWaitMillis()).isZero();
+        assertThat(control.standInWaitMillis(LOADED)).isZero();
     }
 
     @Test

@@ -388,6 +388,16 @@ public final class Mempool {
         return bytes;
     }
 
+    /** Sum of the encoded sizes of those that are not behind a missing nonce. */
+    public long readyBytes(StateTrie state) {
+        long ready = 0;
+        for (Map.Entry<Address, SenderQueue> sender : bySender.entrySet()) {
+            ready += sender.getValue()
+                    .bytesWithoutGap(state.account(sender.getKey()).nonce());
+        }
+        return ready;
+    }
+
     /** A counter that changes with every addition and removal. */
     public long changes() {
         return changes;

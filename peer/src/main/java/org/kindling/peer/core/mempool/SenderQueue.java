@@ -99,6 +99,19 @@ final class SenderQueue {
         return next;
     }
 
+    /** Sum of the sizes from the nonce {@code from} to the first free one. */
+    long bytesWithoutGap(long from) {
+        long next = from;
+        long bytes = 0;
+        for (WaitingTransaction waiting : byNonce.tailMap(from).values()) {
+            if (waiting.nonce() != next++) {
+                break;
+            }
+            bytes += waiting.sizeBytes();
+        }
+        return bytes;
+    }
+
     /** Total cost without the transaction of this nonce. */
     long costBesides(long nonce) {
         WaitingTransaction same = byNonce.get(nonce);

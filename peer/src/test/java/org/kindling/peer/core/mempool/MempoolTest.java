@@ -60,6 +60,18 @@ final class MempoolTest {
     }
 
     @Test
+    void transactionsBehindAMissingNonceAreNotReady() {
+        Transaction next = pay(ALICE, 0, BOB, 5);
+        add(next);
+        add(pay(ALICE, 2, BOB, 5));
+        assertThat(pool.readyBytes(START)).isEqualTo(next.sizeBytes());
+
+        add(pay(ALICE, 1, BOB, 5));
+
+        assertThat(pool.readyBytes(START)).isEqualTo(pool.bytes());
+    }
+
+    @Test
     void everyRefusalHasItsOwnFault() {
         add(pay(ALICE, 0, BOB, 500_000));
 

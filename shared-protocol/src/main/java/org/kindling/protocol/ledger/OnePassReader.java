@@ -207,4 +207,14 @@ public final class OnePassReader {
         }
         return transactions;
     }
+
+    /** As {@link #transactions}, for gossip: a transaction that has just been read is not decoded again. */
+    public static List<Transaction> gossiped(CanonicalCursor in, int field, int most) throws MalformedException {
+        List<Transaction> transactions = new ArrayList<>();
+        while (in.startsField(field)) {
+            CanonicalCursor.expect(transactions.size() < most);
+            transactions.add(RecentTransactions.decode(in.nested().rest()));
+        }
+        return transactions;
+    }
 }

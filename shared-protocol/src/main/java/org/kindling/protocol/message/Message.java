@@ -269,7 +269,9 @@ public sealed interface Message {
      */
     record CompactBlock(BlockHeader header, List<Long> shortIds, BlockVotes votes) implements Message {
         public CompactBlock {
-            shortIds = Bounds.list(shortIds, SHORT_IDS_MAX, "short ids");
+            if (!(shortIds instanceof ShortIds) || shortIds.size() > SHORT_IDS_MAX) {
+                shortIds = Bounds.list(shortIds, SHORT_IDS_MAX, "short ids");
+            }
         }
 
         /** The first eight bytes of a transaction id, big-endian. */

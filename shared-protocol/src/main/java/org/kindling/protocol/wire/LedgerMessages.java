@@ -17,6 +17,7 @@ import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.OnePassReader;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ShortIds;
 import org.kindling.protocol.schema.BlockTransactionsMessage;
 import org.kindling.protocol.schema.CompactBlockMessage;
 import org.kindling.protocol.schema.EnvelopeMessage;
@@ -40,8 +41,7 @@ final class LedgerMessages {
             Optional<Message> message = Optional.empty();
             if (in.startsField(EnvelopeMessage.TRANSACTIONS_FIELD_NUMBER)) {
                 CanonicalCursor list = in.nested();
-                message = Optional.of(new Message.Transactions(
-                        transactions(list, TransactionsMessage.TRANSACTIONS_FIELD_NUMBER, Message.TRANSACTIONS_MAX)));
+                message = Optional.of(new Message.Transactions(gossiped(list)));
             } else if (in.startsField(EnvelopeMessage.BLOCK_TRANSACTIONS_FIELD_NUMBER)) {
                 CanonicalCursor answer = in.nested();
                 Hash block = new Hash(answer.bytes(BlockTransactionsMessage.BLOCK_FIELD_NUMBER, Hash.SIZE));
@@ -75,17 +75,16 @@ final class LedgerMessages {
     private static Message compactBlock(CanonicalCursor in) throws MalformedException {
         BlockHeader header = LedgerReader.header(
                 in.nested(CompactBlockMessage.HEADER_FIELD_NUMBER).rest());
-        List<Long> shortIds = new ArrayList<>();
+        long[] shortIds = {};
         if (in.startsField(CompactBlockMessage.SHORT_IDS_FIELD_NUMBER)) {
             ByteBuffer packed = ByteBuffer.wrap(in.nested().rest()).order(ByteOrder.LITTLE_ENDIAN);
             CanonicalCursor.expect(packed.hasRemaining() && packed.remaining() % Long.BYTES == 0);
-            while (packed.hasRemaining()) {
-                shortIds.add(packed.getLong());
-            }
+            shortIds = new long[packed.remaining() / Long.BYTES];
+            packed.asLongBuffer().get(shortIds);
         }
         BlockVotes votes = OnePassReader.votes(in, CompactBlockMessage.VOTES_FIELD_NUMBER);
         in.end();
-        return new Message.CompactBlock(header, shortIds, votes);
+        return new Message.CompactBlock(header, new ShortIds(shortIds), votes);
     }
 
     private static List<Hash> ids(CanonicalCursor in, int field) {
@@ -95,6 +94,13 @@ final class LedgerMessages {
             ids.add(new Hash(in.bytes(field, Hash.SIZE)));
         }
         return ids;
+    }
+
+    private static List<Transaction> gossiped(CanonicalCursor in) throws MalformedException {
+        List<Transaction> transactions =
+                OnePassReader.gossiped(in, TransactionsMessage.TRANSACTIONS_FIELD_NUMBER, Message.TRANSACTIONS_MAX);
+        in.end();
+        return transactions;
     }
 
     private static List<Transaction> transactions(CanonicalCursor in, int field, int most) throws MalformedException {

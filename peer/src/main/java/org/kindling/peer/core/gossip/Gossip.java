@@ -13,6 +13,7 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ShortIds;
 
 /**
  * Relays transactions, blocks and votes over one mesh, after libp2p gossipsub v1.1 and v1.2.
@@ -289,11 +290,11 @@ public final class Gossip {
     }
 
     private static Message.CompactBlock compact(Block block) {
-        List<Long> shortIds = new ArrayList<>(block.transactions().size());
-        for (Transaction transaction : block.transactions()) {
-            shortIds.add(transaction.shortId());
+        long[] shortIds = new long[block.transactions().size()];
+        for (int i = 0; i < shortIds.length; i++) {
+            shortIds[i] = block.transactions().get(i).shortId();
         }
-        return new Message.CompactBlock(block.header(), shortIds, block.votes());
+        return new Message.CompactBlock(block.header(), new ShortIds(shortIds), block.votes());
     }
 
     // ------------------------------------------------------------------ votes

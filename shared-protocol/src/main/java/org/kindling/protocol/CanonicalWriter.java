@@ -8,11 +8,19 @@ public final class CanonicalWriter {
     private static final int LENGTH_DELIMITED = 2;
 
     private final byte[] out;
+    private final int end;
     private int position;
 
     /** @param size the sum of the {@link #size} of all fields */
     public CanonicalWriter(int size) {
-        this.out = new byte[size];
+        this(new byte[size], 0, size);
+    }
+
+    /** Writes fields of this size into an existing array, from this position on. */
+    public CanonicalWriter(byte[] out, int from, int size) {
+        this.out = out;
+        this.position = from;
+        this.end = from + size;
     }
 
     /** The size of a field with a content of this size. */
@@ -46,9 +54,9 @@ public final class CanonicalWriter {
         out[position++] = (byte) rest;
     }
 
-    /** The written bytes; all fields must be complete. */
+    /** The array with the written bytes; all fields must be complete. */
     public byte[] array() {
-        Check.invariant(position == out.length, "%s bytes are missing", out.length - position);
+        Check.invariant(position == end, "%s bytes are missing", end - position);
         return out;
     }
 }

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.FrozenChain;
 import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.protocol.CanonicalWriter;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.EncodedBlock;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 
 /**
@@ -145,7 +146,7 @@ final class BlockLog implements Archive, Closeable {
                 ordered.add(block);
             }
         }
-        List<LogFrame.Place> written = log.append(ordered, LedgerCodec::encode);
+        List<LogFrame.Place> written = log.append(ordered, BlockLog::content);
         ordered.forEach(newest::add);
         for (int i = 0; i < written.size(); i++) {
             BlockHeader header = ordered.get(i).header();
@@ -156,6 +157,14 @@ final class BlockLog implements Archive, Closeable {
                 places.add(header, written.get(i));
             }
         }
+    }
+
+    private static LogFrame.Content content(Block block) {
+        EncodedBlock encoded = EncodedBlock.of(block);
+        int size = encoded.size();
+        return new LogFrame.Content(
+                size,
+                (out, at) -> encoded.writeTo(new CanonicalWriter(out, at, size)).array());
     }
 
     private boolean isStored(Block block) {

@@ -47,7 +47,7 @@ final class FrameLog implements Closeable {
      * @return the place of each item's frame
      * @throws IOException if none of the items can be relied upon
      */
-    <T> List<LogFrame.Place> append(List<T> items, Function<T, byte[]> encoding) throws IOException {
+    <T> List<LogFrame.Place> append(List<T> items, Function<T, LogFrame.Content> encoding) throws IOException {
         if (items.isEmpty()) {
             return List.of();
         }
@@ -65,20 +65,20 @@ final class FrameLog implements Closeable {
         return places;
     }
 
-    private <T> void write(List<T> items, Function<T, byte[]> encoding, List<LogFrame.Place> places)
+    private <T> void write(List<T> items, Function<T, LogFrame.Content> encoding, List<LogFrame.Place> places)
             throws IOException {
         buffer.clear();
         long bufferAt = end;
         try {
             for (T item : items) {
-                byte[] content = encoding.apply(item);
-                if (buffer.remaining() < LogFrame.HEADER_BYTES + content.length) {
+                LogFrame.Content content = encoding.apply(item);
+                if (buffer.remaining() < LogFrame.HEADER_BYTES + content.length()) {
                     bufferAt += flush(bufferAt);
-                    makeRoom(LogFrame.HEADER_BYTES + content.length);
+                    makeRoom(LogFrame.HEADER_BYTES + content.length());
                 }
                 long offset = bufferAt + buffer.position();
                 LogFrame.put(buffer, header.salt(), offset, end, content);
-                places.add(new LogFrame.Place(offset, content.length));
+                places.add(new LogFrame.Place(offset, content.length()));
             }
             flush(bufferAt);
         } catch (IOException e) {
@@ -89,7 +89,7 @@ final class FrameLog implements Closeable {
 
     private void makeRoom(int bytes) {
         if (buffer.capacity() < bytes) {
-            buffer = ByteBuffer.allocate(bytes);
+            buffer = ByteBuffer.allocate(bytes + BUFFER_BYTES);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.disk;
 
 import java.nio.ByteBuffer;
+import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,10 +33,23 @@ final class LogFrame {
         return (int) (salt >>> Integer.SIZE);
     }
 
-    /** Writes a frame for this offset of the log. */
-    static void put(ByteBuffer out, long salt, long offset, long batch, byte[] content) {
+    /**
+     * The content of a frame. Rationale: a block is encoded where it is written, without an array of its own.
+     *
+     * @param writer writes {@code length} bytes into an array, from a position on
+     */
+    record Content(int length, ObjIntConsumer<byte[]> writer) {
+        static Content of(byte[] bytes) {
+            return new Content(bytes.length, (out, at) -> System.arraycopy(bytes, 0, out, at, bytes.length));
+        }
+    }
+
+    /** Writes a frame for this offset of the log into a buffer that has an array. */
+    static void put(ByteBuffer out, long salt, long offset, long batch, Content content) {
         int start = out.position();
-        out.putInt(marker(salt)).putInt(content.length).putLong(batch).putInt(0).put(content);
+        out.putInt(marker(salt)).putInt(content.length).putLong(batch).putInt(0);
+        content.writer.accept(out.array(), out.arrayOffset() + out.position());
+        out.position(out.position() + content.length);
         out.putInt(start + CHECKSUM_AT, checksum(out, start, content.length, salt, offset));
     }
 

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.NetworkId;
 
@@ -106,7 +105,7 @@ record LogOpening(
         List<LogFrame.Place> places = new ArrayList<>();
         PrivateFiles.deletingOnFailure(temporary(), () -> {
             try (FrameLog log = begin(temporary())) {
-                places.addAll(log.append(contents, Function.identity()));
+                places.addAll(log.append(contents, LogFrame.Content::of));
             }
             PrivateFiles.replace(temporary(), path);
         });
@@ -220,12 +219,12 @@ record LogOpening(
                     .orElseThrow(() -> new IOException("a frame changed while it was being copied")));
             bytes += frame.place().length();
             if (bytes >= COPY_BATCH_BYTES) {
-                to.append(batch, Function.identity());
+                to.append(batch, LogFrame.Content::of);
                 batch.clear();
                 bytes = 0;
             }
         }
-        to.append(batch, Function.identity());
+        to.append(batch, LogFrame.Content::of);
     }
 
     private void report(DiskReport.Kind what, String text) {

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.kindling.peer.boundary.LastFinal;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.protocol.MalformedException;
@@ -169,7 +168,7 @@ final class OwnLog implements Closeable {
         finals.stream().map(OwnLogEntry::of).forEach(latest::add);
         List<byte[]> contents = new ArrayList<>(fresh.values());
         contents.addAll(latest);
-        List<LogFrame.Place> written = log.append(contents, Function.identity());
+        List<LogFrame.Place> written = log.append(contents, LogFrame.Content::of);
         int next = 0;
         for (Hash id : fresh.keySet()) {
             places.put(id, written.get(next++));

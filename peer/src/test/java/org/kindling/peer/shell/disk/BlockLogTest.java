@@ -229,7 +229,7 @@ final class BlockLogTest {
         Block smuggled = TestBlocks.block(TestBlocks.GENESIS, 1, 7, List.of());
         byte[] guess = LedgerCodec.encode(smuggled);
         ByteBuffer frame = ByteBuffer.allocate(LogFrame.HEADER_BYTES + guess.length);
-        LogFrame.put(frame, 0, LogHeader.BYTES, LogHeader.BYTES, guess);
+        LogFrame.put(frame, 0, LogHeader.BYTES, LogHeader.BYTES, LogFrame.Content.of(guess));
         Block carrier = TestBlocks.block(
                 TestBlocks.GENESIS,
                 1,

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,9 +67,10 @@ final class CrashStatesTest {
             boolean isFull = chance.nextInt(10) == 0;
             if (isFull) {
                 disk.get().failWriteAfter(0);
-                assertThatThrownBy(() -> log.append(batch, Function.identity())).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> log.append(batch, LogFrame.Content::of))
+                        .isInstanceOf(IOException.class);
             } else {
-                log.append(batch, Function.identity());
+                log.append(batch, LogFrame.Content::of);
             }
             Operation operation = new Operation(disk.get().changes(), synced, batch, !isFull);
             operations.add(operation);
@@ -91,7 +91,7 @@ final class CrashStatesTest {
                     opening("state.log", ChannelFile::open).open(content -> content);
             assertHonest(contents(opened), changes);
             if (state % 8 == 0) {
-                opened.log().append(List.of(new byte[] {1, 2, 3}), Function.identity());
+                opened.log().append(List.of(new byte[] {1, 2, 3}), LogFrame.Content::of);
                 assertThat(reopened()).hasSize(opened.frames().size() + 1);
             }
             opened.log().close();

@@ -32,7 +32,7 @@ import org.kindling.cli.node.Stopper;
  */
 final class AnvilBench {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int CONNECTIONS = 4;
+    private static final int CONNECTIONS = PaymentLoad.CONNECTIONS;
     private static final long POLL_MILLIS = 20;
     private static final Duration START_MAX = Duration.ofSeconds(20);
     private static final Duration MINED_MAX = Duration.ofMinutes(10);

@@ -2,6 +2,7 @@ package org.kindling.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,12 +30,15 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /**
- * Payments of many accounts, submitted through the APIs of all peers in batches: one thread for each peer, as fast as
- * the peer accepts them or at a fixed rate.
+ * Payments of many accounts, submitted through the APIs of all peers in batches, as fast as the peers accept them or
+ * at a fixed rate. Each connection has its own thread and its own accounts.
  */
 final class PaymentLoad {
     private static final long RETRY_MILLIS = 250;
-    private static final long PACE_MILLIS = 200;
+    /** At a fixed rate, the time between the requests of a connection, unless a whole batch is due. */
+    private static final long PACE_MILLIS = 100;
+    /** Connections to all peers together, unless there are more peers. */
+    static final int CONNECTIONS = 4;
     /** Payments in one request. */
     static final int BATCH = 500;
 
@@ -46,6 +50,7 @@ final class PaymentLoad {
 
     private final ProcessNetwork network;
     private final int peers;
+    private final int connections;
     private final int accounts;
     private final int transactions;
     private final int ratePerSecond;
@@ -60,7 +65,7 @@ final class PaymentLoad {
     private final AtomicReference<@Nullable StartFailed> failure = new AtomicReference<>();
     private volatile Part part = new Part(0, 0);
 
-    /** The share of its payments that each peer may get now, and since when. */
+    /** The share of its payments that each connection may send now, and since when. */
     private record Part(double share, long startNanos) {}
 
     /** A payment whose way to finality is timed. */
@@ -80,6 +85,7 @@ final class PaymentLoad {
             Consumer<String> progress) {
         this.network = network;
         this.peers = peers;
+        this.connections = peers * Math.max(1, CONNECTIONS / peers);
         this.accounts = accounts;
         this.transactions = transactions;
         this.ratePerSecond = ratePerSecond;
@@ -118,9 +124,9 @@ final class PaymentLoad {
     /** Starts to submit this share of the payments; the others wait for {@link #submitRest}. */
     void start(double share) {
         part = new Part(share, System.nanoTime());
-        for (int number = 0; number < peers; number++) {
-            int peer = number;
-            Thread thread = new Thread(() -> submitAll(peer), "payer-" + number);
+        for (int number = 0; number < connections; number++) {
+            int connection = number;
+            Thread thread = new Thread(() -> submitAll(connection), "payer-" + number);
             thread.setDaemon(true);
             thread.start();
         }
@@ -128,8 +134,8 @@ final class PaymentLoad {
 
     /** The number of payments in this share. */
     int count(double share) {
-        return IntStream.range(0, peers)
-                .map(peer -> (int) (share * ofPeer(peer)))
+        return IntStream.range(0, connections)
+                .map(connection -> (int) (share * ofConnection(connection)))
                 .sum();
     }
 
@@ -137,9 +143,9 @@ final class PaymentLoad {
         part = new Part(1, System.nanoTime());
     }
 
-    private int ofPeer(int peer) {
+    private int ofConnection(int connection) {
         int count = 0;
-        for (int account = peer; account < accounts; account += peers) {
+        for (int account = connection; account < accounts; account += connections) {
             count += payments.get(account).size();
         }
         return count;
@@ -166,9 +172,9 @@ final class PaymentLoad {
         }
     }
 
-    private void submitAll(int peer) {
+    private void submitAll(int connection) {
         try {
-            submit(network.api(peer).orElseThrow(), peer);
+            submit(network.api(connection % peers).orElseThrow(), connection);
         } catch (StartFailed stopped) {
             failure.set(stopped);
         } catch (RuntimeException bug) {
@@ -176,10 +182,10 @@ final class PaymentLoad {
         }
     }
 
-    /** Submits the payments of every account of this peer in order of nonce. */
-    private void submit(ApiClient api, int peer) {
+    /** Submits the payments of every account of this connection in order of nonce. */
+    private void submit(ApiClient api, int connection) {
         int[] next = new int[accounts];
-        int all = ofPeer(peer);
+        int all = ofConnection(connection);
         Part current = part;
         int accepted = 0;
         int acceptedBefore = 0;
@@ -193,7 +199,7 @@ final class PaymentLoad {
                 stopper.pause(PACE_MILLIS);
                 continue;
             }
-            List<Transaction> batch = batch(peer, next, due);
+            List<Transaction> batch = batch(connection, next, due);
             Instant at = Instant.now();
             List<JsonNode> answers = submit(api, batch);
             int taken = 0;
@@ -209,17 +215,20 @@ final class PaymentLoad {
             if (taken < batch.size()) {
                 refused.addAndGet(batch.size() - taken);
                 stopper.pause(RETRY_MILLIS);
+            } else if (due < BATCH) {
+                stopper.pause(Math.max(
+                        0, PACE_MILLIS - Duration.between(at, Instant.now()).toMillis()));
             }
         }
     }
 
-    /** How many payments a peer is to get now, by the rate. */
+    /** How many payments a connection is to send now, by the rate. */
     private int due(Part current, int accepted) {
         if (ratePerSecond == 0) {
             return BATCH;
         }
         double seconds = (System.nanoTime() - current.startNanos()) / 1e9;
-        return (int) Math.max(0, Math.min(BATCH, seconds * ratePerSecond / peers - accepted));
+        return (int) Math.max(0, Math.min(BATCH, seconds * ratePerSecond / connections - accepted));
     }
 
     private void sample(Transaction payment, Instant at) {
@@ -231,12 +240,12 @@ final class PaymentLoad {
     }
 
     /** The next payments, the same number from each account. */
-    private List<Transaction> batch(int peer, int[] next, int max) {
+    private List<Transaction> batch(int connection, int[] next, int max) {
         List<Transaction> batch = new ArrayList<>();
         int left = 1;
         for (int ahead = 0; left > 0 && batch.size() < max; ahead++) {
             left = 0;
-            for (int account = peer; account < accounts && batch.size() < max; account += peers) {
+            for (int account = connection; account < accounts && batch.size() < max; account += connections) {
                 if (next[account] + ahead < payments.get(account).size()) {
                     batch.add(payments.get(account).get(next[account] + ahead));
                     left++;

@@ -3,14 +3,17 @@ package org.kindling.cli.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Folders;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.option.Durations;
+import org.kindling.cli.option.StakeOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,13 +79,29 @@ final class BenchPeerCommands {
                 description = "Number of such blocks (default: ${DEFAULT-VALUE}).")
         private int blocks;
 
+        @Option(
+                names = "--warm-up-slots",
+                defaultValue = "300",
+                paramLabel = "N",
+                description = "Slots with payments before anything is timed; 1 measures peers that have just started"
+                        + " (default: ${DEFAULT-VALUE}).")
+        private int warmUpSlots;
+
+        @Option(
+                names = "--slot",
+                paramLabel = "TIME",
+                description = "Interval between blocks, from 500ms (default: the shortest that suits this machine).")
+        private @Nullable String slot;
+
         @Override
         public void run() {
             PropagationBench.Load load = new PropagationBench.Load(
                     BenchCommand.positive(peers, "--peers"),
                     BenchCommand.positive(payments, "--payments"),
                     BenchCommand.positive(blockPayments, "--block-payments"),
-                    BenchCommand.positive(blocks, "--blocks"));
+                    BenchCommand.positive(blocks, "--blocks"),
+                    BenchCommand.positive(warmUpSlots, "--warm-up-slots"),
+                    Optional.ofNullable(slot).map(StakeOption::slot));
             BenchPeerCommands.run(printer, folder -> new PropagationBench(load, folder, printer::message)::run);
         }
     }

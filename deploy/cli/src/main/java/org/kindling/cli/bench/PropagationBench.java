@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.cli.compare.ProcessNetwork;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
@@ -32,16 +34,23 @@ import org.kindling.protocol.ledger.TransactionBody;
  *
  * <p>A peer has an item when its event stream reports it, or when its API has accepted the payment. The time of an API
  * request in the same run tells what this machine needs for one exchange between two processes.
+ *
+ * <p>Slots are short and the warm-up is counted in slots. Rationale: a JVM compiles code that runs once per slot only
+ * after about 250 of them, and until then its interpreter and compiler take a quarter of the time for a block.
  */
 final class PropagationBench {
-    private static final long SLOT_SECONDS_MIN = 2;
-    /** Time that a slot leaves for each payment and peer, in signature checks; the payment needs about half of it. */
-    private static final int CHECKS_PER_PAYMENT = 8;
+    private static final long SLOT_STEP_MILLIS = 500;
+    /** Time that a slot leaves for each payment of a block and each peer, in signature checks. */
+    private static final double CHECKS_PER_PAYMENT = 0.5;
 
     private static final long POLL_MILLIS = 5;
     private static final long STATUS_MILLIS = 50;
     private static final long TIMEOUT_MILLIS = 60_000;
+    /** The accounts that a block changes. */
     private static final int ACCOUNTS = 400;
+    /** The first accounts, which pay the others. */
+    private static final int PAYERS = 100;
+
     private static final int WARM_UP = 500;
     private static final int WARM_UP_BLOCKS = 5;
     private static final int ROUNDS_MAX = 100;
@@ -58,7 +67,8 @@ final class PropagationBench {
     private final Map<String, Map<Integer, Long>> arrivals = new ConcurrentHashMap<>();
 
     private final Map<String, Long> blockSizes = new ConcurrentHashMap<>();
-    private final int[] nonces = new int[ACCOUNTS];
+    private final Map<Integer, KeyPair> keys = new HashMap<>();
+    private int signed;
     /** The events that are timed at the moment: those of payments, then those of blocks. */
     private volatile String timedEvent = "";
 
@@ -66,8 +76,10 @@ final class PropagationBench {
      * @param payments payments that are timed, one after another
      * @param blockPayments payments that wait for each timed block
      * @param blocks blocks that are timed
+     * @param warmUpSlots slots in which the peers get payments before anything is timed
+     * @param slot empty for one that suits the machine
      */
-    record Load(int peers, int payments, int blockPayments, int blocks) {}
+    record Load(int peers, int payments, int blockPayments, int blocks, int warmUpSlots, Optional<Duration> slot) {}
 
     /** @param folder directory for the data of all peers; not deleted */
     PropagationBench(Load load, Path folder, Consumer<String> progress) {
@@ -80,13 +92,13 @@ final class PropagationBench {
         double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5)
                 .raw(Runtime.getRuntime().availableProcessors())
                 .median();
-        long slotMillis = slotMillis(load, checksPerSecond);
+        long slotMillis = load.slot().map(Duration::toMillis).orElseGet(() -> slotMillis(load, checksPerSecond));
         try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMillis, ACCOUNTS)) {
             network.start(progress, stopper);
             network.awaitAnswers(stopper);
             listen(network, "accepted-transaction");
-            progress.accept("sending " + WARM_UP + " payments to warm up, then " + load.payments());
-            payOneByOne(network, WARM_UP);
+            warmUp(network, slotMillis);
+            progress.accept("timing " + load.payments() + " payments");
             List<Double> payments = payOneByOne(network, load.payments());
             arrivals.clear();
             listen(network, "accepted-block");
@@ -108,6 +120,7 @@ final class PropagationBench {
                     .put("payments", load.payments())
                     .put("blocks", load.blocks())
                     .put("slotMillis", slotMillis)
+                    .put("warmUpSlots", load.warmUpSlots())
                     .put("verificationsPerSecond", Math.round(checksPerSecond));
             result.set("paymentMillis", json(payments));
             result.set("blockMillis", json(blocks));
@@ -118,10 +131,21 @@ final class PropagationBench {
         }
     }
 
-    /** A slot in which all peers receive the payments of one block, on a machine that checks signatures this fast. */
+    /** A slot in which a block is not late, on a machine that checks signatures this fast. */
     static long slotMillis(Load load, double checksPerSecond) {
-        double seconds = (double) load.peers() * load.blockPayments() * CHECKS_PER_PAYMENT / checksPerSecond;
-        return 1_000 * Math.max(SLOT_SECONDS_MIN, Math.round(seconds));
+        double millis = 1_000.0 * load.peers() * load.blockPayments() * CHECKS_PER_PAYMENT / checksPerSecond;
+        return SLOT_STEP_MILLIS * (long) Math.ceil(millis / SLOT_STEP_MILLIS);
+    }
+
+    private void warmUp(ProcessNetwork network, long slotMillis) {
+        long startNanos = System.nanoTime();
+        long slots = 0;
+        do {
+            progress.accept("sending payments to warm up, slot " + slots + " of " + load.warmUpSlots());
+            payOneByOne(network, WARM_UP);
+            arrivals.clear();
+            slots = (System.nanoTime() - startNanos) / 1_000_000 / slotMillis;
+        } while (slots < load.warmUpSlots());
     }
 
     /** Notes when each peer reports events of this name, until others are timed. */
@@ -169,7 +193,10 @@ final class PropagationBench {
     private List<Double> payOneByOne(ProcessNetwork network, int count) {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            String id = submit(network, i % load.peers(), 1).get(0);
+            Transaction payment = nextPayment(network);
+            String id = payment.id().hex();
+            submit(network, i % load.peers(), List.of(payment));
+            arrived(id, i % load.peers(), System.nanoTime());
             await("a payment to reach all peers", () -> hasReachedAll(id));
             millis.add(spreadMillis(id));
         }
@@ -177,18 +204,26 @@ final class PropagationBench {
     }
 
     /**
-     * Keeps payments waiting until a block with nearly as many as asked for has reached all peers, and returns its id.
-     * Rationale: peers make large blocks only after smaller ones have come in time.
+     * Submits payments until a block with nearly as many as asked for has reached all peers, and returns its id. Peers
+     * make large blocks only after smaller ones have come in time.
+     *
+     * <p>The first payment of each payer comes last, right after a block. Rationale: the others wait for its nonce, so
+     * they may take several slots to reach all peers.
      */
     private String fillBlock(ProcessNetwork network) {
         for (int attempt = 0; attempt < ROUNDS_MAX; attempt++) {
+            awaitWaiting(network, 0);
+            List<Transaction> payments = Stream.generate(() -> nextPayment(network))
+                    .limit(load.blockPayments())
+                    .toList();
+            int first = Math.min(PAYERS, payments.size());
+            submitToAll(network, payments.subList(first, payments.size()));
+            awaitWaiting(network, payments.size() - first);
             blockSizes.clear();
-            int payments = 0;
-            for (int peer = 0; peer < load.peers(); peer++) {
-                payments += submit(network, peer, load.blockPayments() / load.peers())
-                        .size();
-            }
-            boolean areKnown = areKnown(network, payments);
+            await("the next block", () -> blockSizes.keySet().stream().anyMatch(this::hasReachedAll));
+            blockSizes.clear();
+            submit(network, attempt % load.peers(), payments.subList(0, first));
+            boolean areKnown = areKnown(network, payments.size());
             await("the next block", () -> largestBlock().isPresent());
             String block = largestBlock().orElseThrow();
             if (areKnown && blockSizes.getOrDefault(block, 0L) >= FULL * load.blockPayments()) {
@@ -198,21 +233,25 @@ final class PropagationBench {
         throw new StartFailed("no block had " + load.blockPayments() + " payments; choose fewer with --block-payments");
     }
 
-    /** Waits until all peers have the same payments, at least as many as these; false if a block came first. */
+    /** Waits until all peers have this many payments; false if a block with payments came first. */
     private boolean areKnown(ProcessNetwork network, int payments) {
-        while (blockSizes.values().stream().noneMatch(size -> size > 0)) {
-            long[] waiting = IntStream.range(0, load.peers())
-                    .mapToObj(peer -> network.read(peer, "/v1/status"))
-                    .mapToLong(status ->
-                            status.map(shown -> shown.path("waiting").asLong()).orElse(0L))
-                    .distinct()
-                    .toArray();
-            if (waiting.length == 1 && waiting[0] >= payments) {
-                return true;
-            }
-            stopper.pause(STATUS_MILLIS);
-        }
-        return false;
+        await("payments to reach all peers", STATUS_MILLIS, () -> hasBlock() || isWaitingOnAll(network, payments));
+        return !hasBlock();
+    }
+
+    private boolean hasBlock() {
+        return blockSizes.values().stream().anyMatch(size -> size > 0);
+    }
+
+    private void awaitWaiting(ProcessNetwork network, int payments) {
+        await(payments + " payments to wait on all peers", STATUS_MILLIS, () -> isWaitingOnAll(network, payments));
+    }
+
+    private boolean isWaitingOnAll(ProcessNetwork network, int payments) {
+        return IntStream.range(0, load.peers())
+                .allMatch(peer -> network.read(peer, "/v1/status")
+                        .filter(status -> status.path("waiting").asLong() == payments)
+                        .isPresent());
     }
 
     private Optional<String> largestBlock() {
@@ -222,40 +261,39 @@ final class PropagationBench {
                 .map(Map.Entry::getKey);
     }
 
-    /** Submits payments of the accounts of this peer, and returns the ids of those for which the peer has room. */
-    private List<String> submit(ProcessNetwork network, int peer, int count) {
-        List<Transaction> payments = new ArrayList<>();
-        int[] next = nonces.clone();
-        for (int i = 0; i < count; i++) {
-            int account = (peer + i * load.peers()) % ACCOUNTS;
-            payments.add(payment(network, account, next[account]++));
+    /** Submits an equal share of the payments to each peer. */
+    private void submitToAll(ProcessNetwork network, List<Transaction> payments) {
+        int share = Math.min(PaymentLoad.BATCH, payments.size() / load.peers() + 1);
+        for (int from = 0; from < payments.size(); from += share) {
+            submit(
+                    network,
+                    from / share % load.peers(),
+                    payments.subList(from, Math.min(payments.size(), from + share)));
         }
-        List<String> accepted = new ArrayList<>();
-        List<JsonNode> answers = answers(network, peer, payments);
-        long acceptedNanos = System.nanoTime();
-        for (int i = 0; i < answers.size(); i++) {
-            if (answers.get(i).path("status").asInt() / 100 == 2) {
-                accepted.add(payments.get(i).id().hex());
-                nonces[(peer + i * load.peers()) % ACCOUNTS]++;
-            }
-        }
-        accepted.forEach(id -> arrived(id, peer, acceptedNanos));
-        return accepted;
     }
 
-    private static Transaction payment(ProcessNetwork network, int account, int nonce) {
-        KeyPair payer = network.account(account);
+    /** Submits the payments until the peer has room for all of them. */
+    private void submit(ProcessNetwork network, int peer, List<Transaction> payments) {
+        await(
+                "a peer to take payments",
+                STATUS_MILLIS,
+                () -> answers(network, peer, payments).stream()
+                        .allMatch(answer -> answer.path("status").asInt() / 100 == 2));
+    }
+
+    /** The payers pay in turn. */
+    private Transaction nextPayment(ProcessNetwork network) {
+        int number = signed++;
+        KeyPair payer = keys.computeIfAbsent(number % PAYERS, network::account);
+        KeyPair payee = keys.computeIfAbsent(PAYERS + number % (ACCOUNTS - PAYERS), network::account);
         return new TransactionBody(
                         network.spec().id(),
                         network.spec().branch(),
                         payer.publicKey(),
-                        nonce,
+                        number / PAYERS,
                         Amount.of(1),
                         EXPIRY,
-                        Payload.Transfer.to(
-                                Address.of(network.account((account + 1) % ACCOUNTS)
-                                        .publicKey()),
-                                Amount.of(1)))
+                        Payload.Transfer.to(Address.of(payee.publicKey()), Amount.of(1)))
                 .sign(payer);
     }
 
@@ -278,12 +316,16 @@ final class PropagationBench {
     }
 
     private void await(String what, BooleanSupplier isDone) {
+        await(what, POLL_MILLIS, isDone);
+    }
+
+    private void await(String what, long pollMillis, BooleanSupplier isDone) {
         long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000;
         while (!isDone.getAsBoolean()) {
             if (System.nanoTime() > end) {
                 throw new StartFailed("gave up waiting for " + what);
             }
-            stopper.pause(POLL_MILLIS);
+            stopper.pause(pollMillis);
         }
     }
 

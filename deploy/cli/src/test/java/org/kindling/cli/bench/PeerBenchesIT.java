@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,12 +18,12 @@ final class PeerBenchesIT {
 
     @Test
     void propagationOfPaymentsAndBlocksIsMeasured() {
-        PropagationBench.Load load = new PropagationBench.Load(3, 20, 90, 1);
+        PropagationBench.Load load = new PropagationBench.Load(3, 20, 300, 1, 1, Optional.of(Duration.ofSeconds(1)));
 
         ObjectNode result = new PropagationBench(load, folder, message -> {}).run();
 
         assertThat(result.path("paymentMillis").path("median").asDouble()).isPositive();
-        assertThat(result.path("paymentsInBlock").path("median").asDouble()).isGreaterThanOrEqualTo(81);
+        assertThat(result.path("paymentsInBlock").path("median").asDouble()).isGreaterThanOrEqualTo(270);
     }
 
     @Test
@@ -33,6 +34,9 @@ final class PeerBenchesIT {
         assertThat(result.path("shareOfRaw").asDouble()).isPositive();
         assertThat(result.path("microsToApplyAPayment").path("10000Accounts").asDouble())
                 .isPositive();
+        assertThat(result.path("microsPerTransaction").path("10000Accounts"))
+                .hasSize(6)
+                .allSatisfy(part -> assertThat(part.asDouble()).isPositive());
     }
 
     @Test

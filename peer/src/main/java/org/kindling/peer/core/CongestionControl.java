@@ -8,9 +8,9 @@ import org.kindling.protocol.ledger.Transaction;
  * become final soon under any load.
  *
  * <p>The block size follows the rules of TCP congestion control (RFC 5681): it is halved when two blocks in a row are
- * late or one takes longer than its slot. A block in time, of any validator, allows blocks of twice its size at first,
- * later of a little more than its size, unless twice its delay would still be in time. Clients may submit while no more
- * waits than the next two blocks take.
+ * late or one takes longer than its slot. A block in time, of any validator, raises the limit to twice its size. After
+ * the first halving the factor is 1.2, except for a foreign block within a quarter of the slot. Clients may submit
+ * while no more waits than the next two blocks take.
  *
  * <p>Rationale: each peer sees from the delay of blocks whether the network keeps up, whatever is scarce and wherever.
  * Without limits blocks take longer than a slot, validators build on different ones, and nothing becomes final until

@@ -200,21 +200,25 @@ public final class OnePassReader {
      * @throws CanonicalCursor.Unexpected if there are more than {@code most}
      */
     public static List<Transaction> transactions(CanonicalCursor in, int field, int most) throws MalformedException {
+        return transactions(in, field, most, LedgerReader::ownTransaction);
+    }
+
+    /** The same for gossip: a transaction that has just been read is not decoded again. */
+    public static List<Transaction> gossiped(CanonicalCursor in, int field, int most) throws MalformedException {
+        return transactions(in, field, most, RecentTransactions::decode);
+    }
+
+    private static List<Transaction> transactions(CanonicalCursor in, int field, int most, Decoder decoder)
+            throws MalformedException {
         List<Transaction> transactions = new ArrayList<>();
         while (in.startsField(field)) {
             CanonicalCursor.expect(transactions.size() < most);
-            transactions.add(LedgerReader.ownTransaction(in.nested().rest()));
+            transactions.add(decoder.decode(in.nested().rest()));
         }
         return transactions;
     }
 
-    /** As {@link #transactions}, for gossip: a transaction that has just been read is not decoded again. */
-    public static List<Transaction> gossiped(CanonicalCursor in, int field, int most) throws MalformedException {
-        List<Transaction> transactions = new ArrayList<>();
-        while (in.startsField(field)) {
-            CanonicalCursor.expect(transactions.size() < most);
-            transactions.add(RecentTransactions.decode(in.nested().rest()));
-        }
-        return transactions;
+    private interface Decoder {
+        Transaction decode(byte[] bytes) throws MalformedException;
     }
 }

@@ -269,6 +269,7 @@ public sealed interface Message {
      */
     record CompactBlock(BlockHeader header, List<Long> shortIds, BlockVotes votes) implements Message {
         public CompactBlock {
+            // ShortIds is immutable, and a copy would box every id.
             if (!(shortIds instanceof ShortIds) || shortIds.size() > SHORT_IDS_MAX) {
                 shortIds = Bounds.list(shortIds, SHORT_IDS_MAX, "short ids");
             }

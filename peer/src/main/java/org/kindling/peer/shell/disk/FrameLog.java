@@ -87,6 +87,7 @@ final class FrameLog implements Closeable {
         }
     }
 
+    /** Allocates some more, so that a slightly larger frame needs no new buffer. */
     private void makeRoom(int bytes) {
         if (buffer.capacity() < bytes) {
             buffer = ByteBuffer.allocate(bytes + BUFFER_BYTES);

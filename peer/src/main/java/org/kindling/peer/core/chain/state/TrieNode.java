@@ -56,7 +56,7 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
         writeWord(out, at + 3 * Long.BYTES, fourth);
     }
 
-    /** Rationale: without the optimising compiler, a {@code ByteBuffer} takes as long as the hash function. */
+    /** Writes a big-endian number. */
     static void writeWord(byte[] out, int at, long word) {
         writeInt(out, at, (int) (word >>> Integer.SIZE));
         writeInt(out, at + Integer.BYTES, (int) word);

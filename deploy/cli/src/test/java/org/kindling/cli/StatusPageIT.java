@@ -269,9 +269,23 @@ final class StatusPageIT {
 
         page.waitForCondition(() -> page.locator("#sources").textContent().contains("in "));
 
-        assertThat(name.evaluate("cell => getComputedStyle(cell).overflowWrap")).isEqualTo("break-word");
+        assertThat(name).hasCSS("overflow-wrap", "break-word");
         assertThat(page.locator("#sources td[data-name='Next try']").allTextContents())
                 .allMatch(text -> text.matches("|now|in [0-9]+ (s|min|h)"));
+    }
+
+    @Test
+    void textStaysSelectedWhileItsTableChanges() throws Exception {
+        Page page = open("a");
+        Locator table = page.locator("#sources");
+        row(page, "Ways to find peers", cluster.tracker())
+                .getByText(cluster.tracker())
+                .selectText();
+        String before = table.textContent();
+
+        assertThat(table).not().hasText(before);
+
+        assertThat(page.evaluate("getSelection().toString()").toString()).contains(cluster.tracker());
     }
 
     @ParameterizedTest

@@ -106,7 +106,6 @@
       head.textContent = name;
       return head;
     }));
-    at('items').said = '';
   }
 
   /* A block or transaction that is not final yet is read again with each refresh of the page. */

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.cli.node.PeerProcess;
 import org.kindling.tracker.Patience;
 
@@ -218,6 +220,21 @@ final class LauncherIT {
                                 + String.join(" ", PeerProcess.MEMORY_OPTIONS) + " -cp ",
                         "/lib/kindling-peer-command.jar ");
         assertThat(output(start(Map.of(), launcher, "status"))).contains(" -XX:SharedArchiveFile=" + other);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sync, true", "throughput, true", "propagation, true", "signatures, false", "tracker, false"})
+    void benchmarksOfPeersCompileLikeAPeer(String benchmark, boolean isLikeAPeer) throws Exception {
+        runToItsEnd("version");
+        program("bin/uname", "echo Linux x86_64");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+
+        String command = output(start(Map.of(), launcher, "bench", benchmark));
+
+        assertThat(command.contains(String.join(" ", PeerProcess.COMPILER_OPTIONS)))
+                .as(command)
+                .isEqualTo(isLikeAPeer);
+        assertThat(command).doesNotContain("-Xms16m");
     }
 
     private void touchSources() throws IOException {

@@ -90,7 +90,7 @@ final class BenchPeerCommands {
         @Option(
                 names = "--slot",
                 paramLabel = "TIME",
-                description = "Interval between blocks, from 500ms (default: the shortest that suits this machine).")
+                description = "Interval between blocks, from 500ms (default: 1s, or longer on a slow machine).")
         private @Nullable String slot;
 
         @Override

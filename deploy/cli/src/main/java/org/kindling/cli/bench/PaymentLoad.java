@@ -95,30 +95,29 @@ final class PaymentLoad {
     }
 
     private List<List<Transaction>> payments() {
-        NetworkSpec spec = network.spec();
         List<KeyPair> keys =
                 IntStream.range(0, accounts).mapToObj(network::account).toList();
-        List<List<Transaction>> all = new ArrayList<>();
         for (int account = 0; account < accounts; account++) {
-            List<Transaction> own = new ArrayList<>();
-            KeyPair payer = keys.get(account);
-            accountOf.put(Address.of(payer.publicKey()), account);
-            Address payee = Address.of(keys.get((account + 1) % accounts).publicKey());
-            int count = transactions / accounts + (account < transactions % accounts ? 1 : 0);
-            for (int nonce = 0; nonce < count; nonce++) {
-                own.add(new TransactionBody(
-                                spec.id(),
-                                spec.branch(),
-                                payer.publicKey(),
-                                nonce,
-                                Amount.of(FEE),
-                                EXPIRY,
-                                Payload.Transfer.to(payee, Amount.of(1)))
-                        .sign(payer));
-            }
-            all.add(own);
+            accountOf.put(Address.of(keys.get(account).publicKey()), account);
         }
-        return all;
+        NetworkSpec spec = network.spec();
+        return IntStream.range(0, accounts)
+                .parallel()
+                .mapToObj(account -> payments(spec, keys, account))
+                .toList();
+    }
+
+    /** The payments of one account, all to the next account. */
+    private List<Transaction> payments(NetworkSpec spec, List<KeyPair> keys, int account) {
+        KeyPair payer = keys.get(account);
+        Payload payload = Payload.Transfer.to(
+                Address.of(keys.get((account + 1) % accounts).publicKey()), Amount.of(1));
+        int count = transactions / accounts + (account < transactions % accounts ? 1 : 0);
+        return IntStream.range(0, count)
+                .mapToObj(nonce -> new TransactionBody(
+                                spec.id(), spec.branch(), payer.publicKey(), nonce, Amount.of(FEE), EXPIRY, payload)
+                        .sign(payer))
+                .toList();
     }
 
     /** Starts to submit this share of the payments; the others wait for {@link #submitRest}. */

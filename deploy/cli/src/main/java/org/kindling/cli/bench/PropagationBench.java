@@ -35,11 +35,11 @@ import org.kindling.protocol.ledger.TransactionBody;
  * <p>A peer has an item when its event stream reports it, or when its API has accepted the payment. The time of an API
  * request in the same run tells what this machine needs for one exchange between two processes.
  *
- * <p>Slots are short and the warm-up is counted in slots. Rationale: a JVM compiles code that runs once per slot only
- * after about 250 of them, and until then its interpreter and compiler take a quarter of the time for a block.
+ * <p>The warm-up is counted in slots. Rationale: a JVM compiles code that runs once per slot only after
+ * about 250 of them, and until then its interpreter and compiler take a quarter of the time for a block.
  */
 final class PropagationBench {
-    private static final long SLOT_STEP_MILLIS = 500;
+    private static final long SLOT_STEP_MILLIS = 1_000;
     /** Time that a slot leaves for each payment of a block and each peer, in signature checks. */
     private static final double CHECKS_PER_PAYMENT = 0.5;
 

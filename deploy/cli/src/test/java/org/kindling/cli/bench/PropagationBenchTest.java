@@ -10,7 +10,7 @@ final class PropagationBenchTest {
     void aSlowMachineGetsLongerSlotsForTheSameBlocks() {
         PropagationBench.Load load = new PropagationBench.Load(8, 500, 2_000, 5, 300, Optional.empty());
 
-        assertThat(PropagationBench.slotMillis(load, 1_000_000)).isEqualTo(500);
-        assertThat(PropagationBench.slotMillis(load, 10_000)).isEqualTo(1_000);
+        assertThat(PropagationBench.slotMillis(load, 1_000_000)).isEqualTo(1_000);
+        assertThat(PropagationBench.slotMillis(load, 5_000)).isEqualTo(2_000);
     }
 }

@@ -19,6 +19,7 @@ import org.kindling.peer.core.chain.ChainChange;
 import org.kindling.peer.core.chain.Unverified;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
 import org.kindling.peer.core.gossip.CompactBlocks.Assembly;
+import org.kindling.peer.core.gossip.CompactBlocks.Offer;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.BoundedMap;
@@ -110,13 +111,22 @@ final class BlockHandler {
         BlockHeader header = compact.header();
         components.gossip.noteBlock(from, header.id());
         Optional<Fault> fault = offerHeader(from, header, nowMillis);
-        if (fault.isPresent() || !isWanted(header.id()) || components.compactBlocks.isCovered(header.id(), from)) {
+        if (fault.isPresent()) {
             return fault;
         }
-        Assembly assembly =
-                components.compactBlocks.heard(from, compact, components.mempool::findShort, nowMillis, components.out);
-        assembled(from, header.id(), assembly);
+        Offer offer = new Offer(from, compact);
+        if (!isWanted(header.id())) {
+            components.compactBlocks.setAside(offer);
+        } else if (!components.compactBlocks.isCovered(header.id(), from)) {
+            assemble(offer, nowMillis);
+        }
         return Optional.empty();
+    }
+
+    private void assemble(Offer offer, long nowMillis) {
+        Assembly assembly = components.compactBlocks.heard(
+                offer.link(), offer.compact(), components.mempool::findShort, nowMillis, components.out);
+        assembled(offer.link(), offer.compact().header().id(), assembly);
     }
 
     Optional<Fault> heard(LinkId from, Message.BlockTransactions answer) {
@@ -178,10 +188,11 @@ final class BlockHandler {
     // ------------------------------------------------------------------ results
 
     void checked(BlockOutcome outcome, long nowMillis) {
-        if (outcome instanceof BlockOutcome.BodyPassed passed
-                && sources.containsKey(passed.block().id())
-                && isNew(passed.block(), nowMillis)) {
-            components.gossip.decline(passed.block(), components.out);
+        if (outcome instanceof BlockOutcome.BodyPassed passed && isNew(passed.block(), nowMillis)) {
+            components.compactBlocks.remember(passed.block());
+            if (sources.containsKey(passed.block().id())) {
+                components.gossip.decline(passed.block(), components.out);
+            }
         }
         apply(components.chain.computed(outcome, components.out), nowMillis);
     }
@@ -425,9 +436,21 @@ final class BlockHandler {
     /** Requests all missing blocks that are not on their way; called after every step. */
     void requestMissing(long nowMillis) {
         if (!components.isStorageBroken) {
-            components.sync.requestBlocks(components.compactBlocks::isAssembling, nowMillis, components.out);
+            List<Offer> offers = new ArrayList<>();
+            components.sync.requestBlocks(block -> comesInCompactForm(block, offers), nowMillis, components.out);
+            offers.forEach(offer -> assemble(offer, nowMillis));
             requestDamaged(nowMillis);
         }
+    }
+
+    /** @param offers receives the compact form if it was set aside */
+    private boolean comesInCompactForm(Hash block, List<Offer> offers) {
+        if (components.compactBlocks.isAssembling(block)) {
+            return true;
+        }
+        Optional<Offer> offer = components.compactBlocks.takeSetAside(block);
+        offer.ifPresent(offers::add);
+        return offer.isPresent();
     }
 
     /** Requests a block that is damaged on disk from any link. */

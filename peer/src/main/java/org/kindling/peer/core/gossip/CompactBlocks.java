@@ -1,6 +1,8 @@
 package org.kindling.peer.core.gossip;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Outbox;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -20,7 +23,8 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.Message;
 
 /**
- * Assembles blocks from their compact form and the mempool (after BIP 152).
+ * Assembles blocks from their compact form, the mempool and recent blocks (after BIP 152). Rationale for the recent
+ * blocks: competing blocks have mostly the same transactions, and the first one has taken them out of the mempool.
  *
  * <p>Missing transactions are requested from the link that sent the compact form. After a time-out or a collision of
  * short ids the caller fetches the full block. Rationale: a collision is no fault and must not be penalised.
@@ -29,6 +33,9 @@ import org.kindling.protocol.message.Message;
  * block by sending its compact form first (Bitcoin Core asks up to three links, one of them outbound).
  */
 public final class CompactBlocks {
+    private static final int RECENT_MAX = 6;
+    private static final int SET_ASIDE_MAX = 16;
+
     /** State of a block after a compact form or missing transactions have arrived. */
     public sealed interface Assembly {
         /**
@@ -50,6 +57,9 @@ public final class CompactBlocks {
         private final LinkId link;
         private final @Nullable Transaction[] transactions;
         private final List<Integer> missing;
+        /** Those that are not from the mempool. */
+        private final List<Transaction> added = new ArrayList<>();
+
         private final long deadlineMillis;
 
         Request(
@@ -64,13 +74,60 @@ public final class CompactBlocks {
             this.missing = missing;
             this.deadlineMillis = deadlineMillis;
         }
+
+        void add(int position, Transaction transaction) {
+            transactions[position] = transaction;
+            added.add(transaction);
+        }
+
+        Assembly finish() {
+            List<Transaction> all = new ArrayList<>(transactions.length);
+            for (Transaction transaction : transactions) {
+                if (transaction != null) {
+                    all.add(transaction);
+                }
+            }
+            Block block = new Block(compact.header(), all, compact.votes());
+            return block.hasTransactionRoot() ? new Assembly.Complete(block, added) : new Assembly.NeedsFullBlock();
+        }
     }
+
+    /** A compact form and the link that sent it. */
+    public record Offer(LinkId link, Message.CompactBlock compact) {}
 
     private final Limits.Gossip limits;
     private final Map<Hash, List<Request>> requests = new LinkedHashMap<>();
+    /** The newest first. */
+    private final Deque<Block> recent = new ArrayDeque<>();
+
+    private final Map<Hash, Offer> setAside = new BoundedMap<>(SET_ASIDE_MAX);
 
     public CompactBlocks(Limits.Gossip limits) {
         this.limits = limits;
+    }
+
+    /** Keeps a new block with a valid body for the assembly of its competitors. */
+    public void remember(Block block) {
+        recent.addFirst(block);
+        if (recent.size() > RECENT_MAX) {
+            recent.removeLast();
+        }
+    }
+
+    /**
+     * Keeps the compact form of a block that is not needed now. Rationale: if its branch becomes the best one, the full
+     * block would be fetched although most of its transactions are here.
+     */
+    public void setAside(Offer offer) {
+        BlockHeader header = offer.compact().header();
+        if (offer.compact().shortIds().size() == header.transactionCount() && header.transactionCount() > 0) {
+            setAside.putIfAbsent(header.id(), offer);
+        }
+    }
+
+    /** Removes and returns the compact form that was set aside, so that each is tried once. */
+    public Optional<Offer> takeSetAside(Hash block) {
+        return Optional.ofNullable(setAside.remove(block));
     }
 
     /** Whether missing transactions of this block are requested from any link. */
@@ -106,13 +163,36 @@ public final class CompactBlocks {
                 missing.add(i);
             }
         }
-        if (missing.isEmpty()) {
-            return finish(compact, transactions, List.of());
+        Request request = new Request(compact, from, transactions, missing, nowMillis + limits.compactTimeoutMillis());
+        if (!missing.isEmpty() && isFork(header)) {
+            fillFromRecent(request);
         }
-        requests.computeIfAbsent(header.id(), id -> new ArrayList<>(1))
-                .add(new Request(compact, from, transactions, missing, nowMillis + limits.compactTimeoutMillis()));
+        if (missing.isEmpty()) {
+            return request.finish();
+        }
+        requests.computeIfAbsent(header.id(), id -> new ArrayList<>(1)).add(request);
         out.send(from, new Message.GetBlockTransactions(header.id(), missing));
         return new Assembly.Asked();
+    }
+
+    /** Whether the block does not follow the newest one, so that it may repeat transactions of recent ones. */
+    private boolean isFork(BlockHeader header) {
+        return !recent.isEmpty() && !recent.getFirst().id().equals(header.parent());
+    }
+
+    private void fillFromRecent(Request request) {
+        Map<Long, Integer> positions = new LinkedHashMap<>();
+        request.missing.forEach(
+                position -> positions.put(request.compact.shortIds().get(position), position));
+        for (Block block : recent) {
+            for (Transaction transaction : block.transactions()) {
+                Integer position = positions.remove(transaction.shortId());
+                if (position != null) {
+                    request.add(position, transaction);
+                }
+            }
+        }
+        request.missing.removeIf(position -> request.transactions[position] != null);
     }
 
     /** Adds the requested transactions; empty if they were not requested from this link. */
@@ -136,21 +216,9 @@ public final class CompactBlocks {
             return new Assembly.NeedsFullBlock();
         }
         for (int i = 0; i < request.missing.size(); i++) {
-            request.transactions[request.missing.get(i)] = answer.transactions().get(i);
+            request.add(request.missing.get(i), answer.transactions().get(i));
         }
-        return finish(request.compact, request.transactions, answer.transactions());
-    }
-
-    private static Assembly finish(
-            Message.CompactBlock compact, @Nullable Transaction[] found, List<Transaction> requested) {
-        List<Transaction> transactions = new ArrayList<>(found.length);
-        for (Transaction transaction : found) {
-            if (transaction != null) {
-                transactions.add(transaction);
-            }
-        }
-        Block block = new Block(compact.header(), transactions, compact.votes());
-        return block.hasTransactionRoot() ? new Assembly.Complete(block, requested) : new Assembly.NeedsFullBlock();
+        return request.finish();
     }
 
     /** Ends the assembly of a block that has arrived. */
@@ -184,6 +252,7 @@ public final class CompactBlocks {
     }
 
     public void lost(LinkId link) {
+        setAside.values().removeIf(offer -> offer.link().equals(link));
         removeIf(request -> request.link.equals(link));
     }
 

@@ -55,6 +55,28 @@ class CompactBlocksTest {
     }
 
     @Test
+    void transactionsOfACompetingBlockAreNotRequested() {
+        blocks.remember(new BlockFixture().next(new BlockFixture().genesis(), first));
+
+        Assembly assembly = blocks.heard(LINK, compact(), id -> find(id, second), NOW, out);
+
+        assertThat(assembly).isEqualTo(new Assembly.Complete(block, List.of(first)));
+        assertThat(out.drain()).isEmpty();
+    }
+
+    @Test
+    void aCompactFormThatWasSetAsideIsTriedOnceAndOnlyWhileItsLinkIsOpen() {
+        CompactBlocks.Offer offer = new CompactBlocks.Offer(LINK, compact());
+        blocks.setAside(offer);
+
+        assertThat(blocks.takeSetAside(block.id())).contains(offer);
+        assertThat(blocks.takeSetAside(block.id())).isEmpty();
+        blocks.setAside(offer);
+        blocks.lost(LINK);
+        assertThat(blocks.takeSetAside(block.id())).isEmpty();
+    }
+
+    @Test
     void onlyMissingTransactionsAreRequested() {
         blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
 

@@ -28,6 +28,8 @@ final class CongestionControl {
     private static final int SPARSE_BYTES = Transaction.BYTES_MAX / 2;
 
     private static final int BLOCKS_WAITING_MAX = 2;
+    /** Clients wait while the queues of the links need more than this part of a slot. */
+    private static final int UNSENT_SLOT_SHARE = 8;
     /** Smaller blocks are late for other reasons, such as a wrong clock. */
     private static final int LOAD_BYTES = 16 * 1024;
 
@@ -92,9 +94,12 @@ final class CongestionControl {
      * Whether one more transaction of a client may wait.
      *
      * @param waitingBytes size of all waiting transactions
+     * @param unsentMillis time until the links have taken all of them
      */
-    boolean hasRoom(long waitingBytes) {
-        return slotMillis == 0 || waitingBytes - stuckBytes < BLOCKS_WAITING_MAX * blockBytes;
+    boolean hasRoom(long waitingBytes, long unsentMillis) {
+        return slotMillis == 0
+                || unsentMillis <= slotMillis / UNSENT_SLOT_SHARE
+                        && waitingBytes - stuckBytes < BLOCKS_WAITING_MAX * blockBytes;
     }
 
     void applied(Arrival block, Backlog backlog, long nowMillis) {
@@ -132,13 +137,30 @@ final class CongestionControl {
      * Small blocks do not shorten the wait, because they say nothing about the next large one.
      *
      * @param waitingBytes size of all waiting transactions
+     * @param unsentBytes size of those that the links could not take yet; then the wait is the longest
      */
-    long standInWaitMillis(long waitingBytes) {
+    long standInWaitMillis(long waitingBytes, long unsentBytes) {
+        if (unsentBytes > 0) {
+            return standInWait.maxMillis;
+        }
         return waitingBytes < LOAD_BYTES ? 0 : standInWait.millis();
     }
 
     /** Upper bound for the size of the transactions in an own block. */
     int blockBytesMax() {
         return slotMillis == 0 ? Block.BYTES_MAX : (int) blockBytes;
+    }
+
+    /**
+     * The same for the next block, which has no room for unsent transactions; these are the newest. Rationale: all
+     * links would request them at once, and the block would be late.
+     *
+     * @param waitingBytes size of all waiting transactions
+     * @param unsentBytes size of those that the links could not take yet
+     */
+    int nextBlockBytesMax(long waitingBytes, long unsentBytes) {
+        return slotMillis == 0 || unsentBytes == 0
+                ? blockBytesMax()
+                : (int) Math.min(blockBytesMax(), Math.max(0, waitingBytes - unsentBytes));
     }
 }

@@ -206,7 +206,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
         @Override
         public void logSubmissions(PendingOperation.LogSubmissions write) {
-            handlers.transactions().logged(write);
+            handlers.transactions().logged(write, nowMillis);
         }
 
         @Override

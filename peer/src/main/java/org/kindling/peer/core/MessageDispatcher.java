@@ -39,6 +39,11 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     @Override
     public Optional<Fault> pong(Message.Pong pong) {
         components.sessions.pong(link, pong, nowMillis);
+        components
+                .sessions
+                .find(link)
+                .ifPresent(session -> components.gossip.heardPong(
+                        link, pong, session.pingMillis(), components.mempool::find, nowMillis, components.out));
         return noFault();
     }
 

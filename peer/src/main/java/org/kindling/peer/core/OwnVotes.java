@@ -127,7 +127,7 @@ final class OwnVotes {
 
     /** Whether the clocks of all recent reference peers contradict the local one, so that no vote is signed. */
     boolean isClockDisputed() {
-        return isClockDisputed && isVoting() && !isSupermajorityAlone();
+        return isClockDisputed && isVoting() && !components.isSupermajorityAlone();
     }
 
     /**
@@ -225,16 +225,11 @@ final class OwnVotes {
     }
 
     private boolean isClockTrusted(long nowMillis) {
-        return isSupermajorityAlone()
+        return components.isSupermajorityAlone()
                 || (!isClockDisputed
                         && (hasSeenReference
                                 || components.clock.isConfirmedByAnyLink()
                                 || nowMillis >= isolatedUntilMillis));
-    }
-
-    /** Whether the votes of this key alone make a checkpoint final. */
-    private boolean isSupermajorityAlone() {
-        return components.chain.votesInBlocks().voters().isSupermajority(List.of(validator.publicKey()));
     }
 
     /**

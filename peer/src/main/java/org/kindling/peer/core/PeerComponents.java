@@ -98,7 +98,7 @@ final class PeerComponents {
                 setup.spec(),
                 chain,
                 mempool,
-                () -> congestion.blockBytesMax(),
+                () -> congestion.nextBlockBytesMax(mempool.bytes(), unsentBytes()),
                 () -> finality.book().votesForBlocks(),
                 () -> finality.guilt());
         return switch (ConsensusKind.of(setup.spec())) {
@@ -109,7 +109,7 @@ final class PeerComponents {
                         setup.spec(),
                         templates,
                         chain::votesInBlocks,
-                        () -> congestion.standInWaitMillis(mempool.bytes()),
+                        () -> congestion.standInWaitMillis(mempool.bytes(), unsentBytes()),
                         setup.validator(),
                         setup.rewardTo(),
                         nowMillis);
@@ -139,5 +139,26 @@ final class PeerComponents {
 
     private static long quietMillis(NetworkSpec spec) {
         return QUIET_INTERVALS * spec.blockIntervalMillis();
+    }
+
+    /** Size of the transactions that links could not take yet; 0 for a validator that needs no other votes. */
+    long unsentBytes() {
+        return unlessAlone(gossip.unsentBytes());
+    }
+
+    /** The estimated time until they are sent. */
+    long unsentMillis(long nowMillis) {
+        return unlessAlone(gossip.unsentMillis(nowMillis));
+    }
+
+    private long unlessAlone(long unsent) {
+        return unsent > 0 && isSupermajorityAlone() ? 0 : unsent;
+    }
+
+    /** Whether the votes of the local key alone make a checkpoint final. */
+    boolean isSupermajorityAlone() {
+        return chain.votesInBlocks()
+                .voters()
+                .isSupermajority(List.of(setup.validator().publicKey()));
     }
 }

@@ -146,7 +146,9 @@ record RequestHandler(PeerComponents components) {
         components.out.send(to, new Message.BlockTransactions(request.block(), requested));
     }
 
+    /** A busy link gets NotFound, so that it asks another peer at once. */
     void transactions(LinkId to, Message.IWant request, long nowMillis) {
+        boolean isBusy = components.gossip.isBusy(to);
         List<Transaction> found = new ArrayList<>();
         List<Hash> missing = new ArrayList<>();
         int bytes = 0;
@@ -154,6 +156,7 @@ record RequestHandler(PeerComponents components) {
             Optional<Transaction> transaction = components.mempool.find(id);
             int more = transaction.map(Transaction::sizeBytes).orElse(0);
             if (transaction.isPresent()
+                    && !isBusy
                     && bytes + more <= WANTED_BYTES_MAX
                     && components.sessions.allowsResponse(to, more, nowMillis)) {
                 bytes += more;
@@ -162,7 +165,7 @@ record RequestHandler(PeerComponents components) {
                 missing.add(id);
             }
         }
-        components.gossip.answer(to, request, found, components.out);
+        components.gossip.answer(to, request, found, nowMillis, components.out);
         notFound(to, missing);
     }
 

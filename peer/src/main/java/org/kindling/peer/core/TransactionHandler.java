@@ -77,7 +77,7 @@ final class TransactionHandler {
     }
 
     private boolean hasRoom(long nowMillis) {
-        return components.congestion.hasRoom(components.mempool.bytes())
+        return components.congestion.hasRoom(components.mempool.bytes(), components.unsentMillis(nowMillis))
                 && components.submissionRate.hasRoom(nowMillis);
     }
 
@@ -140,7 +140,7 @@ final class TransactionHandler {
      * Adds persisted submissions to the mempool. Rationale: not earlier, because waiting transactions are announced to
      * every new link and can be mined at any moment.
      */
-    void logged(PendingOperation.LogSubmissions operation) {
+    void logged(PendingOperation.LogSubmissions operation, long nowMillis) {
         List<Transaction> accepted = new ArrayList<>();
         for (PendingOperation.LogSubmissions.Item item : operation.items()) {
             Transaction transaction = item.transaction().transaction();
@@ -151,7 +151,7 @@ final class TransactionHandler {
                 accepted.add(transaction);
             }
         }
-        components.gossip.publish(accepted, components.out);
+        components.gossip.publish(accepted, nowMillis, components.out);
     }
 
     void writeFailed(PendingOperation.LogSubmissions operation, String reason) {
@@ -234,7 +234,7 @@ final class TransactionHandler {
             }
         }
         if (!accepted.isEmpty()) {
-            components.gossip.relay(accepted, components.out);
+            components.gossip.relay(accepted, nowMillis, components.out);
             operation.from().ifPresent(link -> components.sessions.wasUseful(link, nowMillis));
         }
         for (Transaction forged : outcome.forged()) {

@@ -15,9 +15,9 @@ import org.kindling.protocol.message.MessageKind;
 /**
  * Queue of events for the core, drained on one event loop.
  *
- * <p>Blocks, votes, the results of computations for them and disk results have high priority, but no message overtakes
- * the Hello of its own link. Rationale: an overloaded peer must at least follow the chain, and blocks and votes are
- * useless one slot later.
+ * <p>Blocks, votes, the results of computations for them, pings and disk results have high priority, but no message
+ * overtakes the Hello of its own link. Rationale: an overloaded peer must at least follow the chain, blocks and votes
+ * are useless one slot later, and pings measure the link.
  *
  * <p>If the queue is too long, gossip from links is dropped first, then all messages from links, never the results of
  * the peer's own actions. Rationale: gossip is repeated and requests are retried; a disk result is delivered only once.
@@ -32,7 +32,7 @@ final class Mailbox {
     private final Map<LinkId, Integer> barriers = new LinkedHashMap<>();
 
     private final EventWaits waits;
-    private int chainHeardWaiting;
+    private int urgentHeardWaiting;
     private int otherHeardWaiting;
     private boolean isScheduled;
     private boolean isOpen;
@@ -76,10 +76,10 @@ final class Mailbox {
         if (isClosed) {
             return;
         }
-        boolean isHigh = isOfChain(event) && !(event instanceof Event.Heard news && barriers.containsKey(news.link()));
+        boolean isHigh = isUrgent(event) && !(event instanceof Event.Heard news && barriers.containsKey(news.link()));
         if (event instanceof Event.Heard heard) {
             int max = isGossip(heard.message()) ? limits.gossipWaitingMax() : limits.heardWaitingMax();
-            if ((isHigh ? chainHeardWaiting : otherHeardWaiting) >= max) {
+            if ((isHigh ? urgentHeardWaiting : otherHeardWaiting) >= max) {
                 dropped.incrementAndGet();
                 return;
             }
@@ -94,7 +94,7 @@ final class Mailbox {
     }
 
     private void countHeard(boolean isHigh, int change) {
-        chainHeardWaiting += isHigh ? change : 0;
+        urgentHeardWaiting += isHigh ? change : 0;
         otherHeardWaiting += isHigh ? 0 : change;
     }
 
@@ -103,7 +103,7 @@ final class Mailbox {
         if (event instanceof Event.Connected connected) {
             return Optional.of(connected.link());
         }
-        return event instanceof Event.Heard heard && (heard.message() instanceof Message.Hello || isOfChain(heard))
+        return event instanceof Event.Heard heard && (heard.message() instanceof Message.Hello || isUrgent(heard))
                 ? Optional.of(heard.link())
                 : Optional.empty();
     }
@@ -170,20 +170,21 @@ final class Mailbox {
         return dropped.get();
     }
 
-    private static boolean isOfChain(Event event) {
+    private static boolean isUrgent(Event event) {
         if (event instanceof Event.Heard heard) {
-            return isOfChain(heard.message());
+            return isUrgent(heard.message());
         }
         return event instanceof Event.Computed computed && computed.result().isOfChain()
                 || event instanceof Event.Persisted
                 || event instanceof Event.PersistFailed;
     }
 
-    /** Whether a message carries blocks or votes, or requests what a new block lacks. */
-    private static boolean isOfChain(Message message) {
+    /** Whether a message carries blocks or votes, requests what a new block lacks, or measures the link. */
+    private static boolean isUrgent(Message message) {
         return switch (MessageKind.of(message)) {
             case HEADERS, COMPACT_BLOCK, FULL_BLOCK, GET_BLOCK_TRANSACTIONS, BLOCK_TRANSACTIONS, VOTES, FINAL -> true;
-            case HELLO, KNOCK, GOODBYE, PING, PONG, GET_SPEC, SPEC, GET_PEERS, PEERS, RECEIPT, UNKNOWN -> false;
+            case PING, PONG -> true;
+            case HELLO, KNOCK, GOODBYE, GET_SPEC, SPEC, GET_PEERS, PEERS, RECEIPT, UNKNOWN -> false;
             case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, GRAFT, PRUNE, GET_HEADERS, GET_BLOCKS, NOT_FOUND -> false;
         };
     }

@@ -80,19 +80,19 @@ final class CongestionControlTest {
     void clientsMaySubmitUntilTwoBlocksWait() {
         long twoBlocks = 2L * control.blockBytesMax();
 
-        assertThat(control.hasRoom(twoBlocks - 1)).isTrue();
-        assertThat(control.hasRoom(twoBlocks)).isFalse();
+        assertThat(control.hasRoom(twoBlocks - 1, 0)).isTrue();
+        assertThat(control.hasRoom(twoBlocks, 0)).isFalse();
     }
 
     @Test
     void transactionsThatNoBlockCanIncludeDoNotKeepOthersOut() {
         long stuck = 100L * Block.BYTES_MAX;
-        assertThat(control.hasRoom(stuck)).isFalse();
+        assertThat(control.hasRoom(stuck, 0)).isFalse();
 
         control.applied(new Arrival(IN_TIME, 0, false), new Backlog(stuck, stuck), now);
 
-        assertThat(control.hasRoom(stuck)).isTrue();
-        assertThat(control.hasRoom(stuck + 2L * control.blockBytesMax())).isFalse();
+        assertThat(control.hasRoom(stuck, 0)).isTrue();
+        assertThat(control.hasRoom(stuck + 2L * control.blockBytesMax(), 0)).isFalse();
     }
 
     @Test
@@ -101,7 +101,7 @@ final class CongestionControlTest {
 
         control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(stuck, 0), now);
 
-        assertThat(control.hasRoom(stuck)).isTrue();
+        assertThat(control.hasRoom(stuck, 0)).isTrue();
     }
 
     @Test
@@ -111,7 +111,7 @@ final class CongestionControlTest {
 
         control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(backlog, backlog), now);
 
-        assertThat(control.hasRoom(backlog)).isFalse();
+        assertThat(control.hasRoom(backlog, 0)).isFalse();
     }
 
     @Test
@@ -141,21 +141,34 @@ final class CongestionControlTest {
             control.applied(new Arrival(1, 0, false), NONE, now);
         }
 
-        assertThat(control.standInWaitMillis(LOADED)).isGreaterThanOrEqualTo(IN_TIME);
-        assertThat(control.standInWaitMillis(500)).isZero();
+        assertThat(control.standInWaitMillis(LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
+        assertThat(control.standInWaitMillis(500, 0)).isZero();
     }
 
     @Test
     void aStandInWaitsLongerThanBlocksUsuallyTake() {
-        assertThat(control.standInWaitMillis(LOADED)).isZero();
+        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
 
         for (int i = 0; i < 20; i++) {
             control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
         }
-        assertThat(control.standInWaitMillis(LOADED)).isBetween(140L, 250L);
+        assertThat(control.standInWaitMillis(LOADED, 0)).isBetween(140L, 250L);
 
         full(20, 5 * SLOT);
-        assertThat(control.standInWaitMillis(LOADED)).isEqualTo(SLOT / 2);
+        assertThat(control.standInWaitMillis(LOADED, 0)).isEqualTo(SLOT / 2);
+    }
+
+    @Test
+    void clientsAreRefusedWhileLinksAreFarBehind() {
+        assertThat(control.hasRoom(0, SLOT / 10)).isTrue();
+        assertThat(control.hasRoom(0, SLOT / 4)).isFalse();
+    }
+
+    @Test
+    void aBlockLeavesOutUnsentTransactionsAndAStandInWaitsLongest() {
+        assertThat(control.nextBlockBytesMax(LOADED, 30_000)).isEqualTo(LOADED - 30_000);
+        assertThat(control.nextBlockBytesMax(LOADED, 2 * LOADED)).isZero();
+        assertThat(control.standInWaitMillis(LOADED, 30_000)).isEqualTo(SLOT / 2);
     }
 
     @Test
@@ -168,7 +181,7 @@ final class CongestionControlTest {
         }
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.standInWaitMillis(LOADED)).isZero();
+        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
     }
 
     @Test
@@ -178,14 +191,14 @@ final class CongestionControlTest {
         full(50, 100 * SLOT);
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.standInWaitMillis(LOADED)).isZero();
+        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
     }
 
     @Test
     void thereIsNoLimitWhereValidatorsDoNotTakeTurns() {
         CongestionControl free = new CongestionControl(0);
 
-        assertThat(free.hasRoom(Long.MAX_VALUE)).isTrue();
+        assertThat(free.hasRoom(Long.MAX_VALUE, 0)).isTrue();
         assertThat(free.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
     }
 }

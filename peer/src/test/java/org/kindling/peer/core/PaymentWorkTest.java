@@ -50,10 +50,13 @@ final class PaymentWorkTest {
     }
 
     @Test
-    void paymentsThatArriveTogetherAreRelayedInOneMessage() {
+    void paymentsThatArriveTogetherAreRelayedInOneMessageWithOnePing() {
         one.hear(first, new Message.Transactions(payments));
         one.serve();
 
-        assertThat(one.sent(second)).hasSize(1);
+        assertThat(one.sent(second))
+                .satisfiesExactly(
+                        batch -> assertThat(batch).isEqualTo(new Message.Transactions(payments)),
+                        ping -> assertThat(ping).isInstanceOf(Message.Ping.class));
     }
 }

@@ -53,7 +53,7 @@ final class MailboxTest {
         context.runOnContext(here -> {
             repeat(15, () -> mailbox.put(heard(new Message.Graft())));
             repeat(15, () -> mailbox.put(heard(new Message.IHave(List.of()))));
-            repeat(15, () -> mailbox.put(heard(new Message.Ping(1))));
+            repeat(15, () -> mailbox.put(heard(new Message.GetSpec())));
             repeat(100, () -> mailbox.put(new Event.Persisted(new Token(1))));
             mailbox.put(end);
             mailbox.open();
@@ -71,7 +71,7 @@ final class MailboxTest {
         Mailbox mailbox = mailbox(end);
         List<Event> put = new ArrayList<>();
         for (int i = 0; i < 11; i++) {
-            put.add(heard(new Message.Ping(i)));
+            put.add(new Event.Heard(LINK, new Message.Graft(), i));
         }
         put.add(end);
 
@@ -87,7 +87,7 @@ final class MailboxTest {
     }
 
     @Test
-    void blocksOvertakeGossipButNeverTheHelloOfTheirLink() throws Exception {
+    void blocksAndPingsOvertakeGossipButNeverTheHelloOfTheirLink() throws Exception {
         Event end = new Event.Woke();
         Mailbox mailbox = mailbox(end);
         LinkId newcomer = new LinkId(Direction.INBOUND, 2);
@@ -95,16 +95,17 @@ final class MailboxTest {
                 newcomer, KeyPair.generate(new SecureRandom()).publicKey(), HERE, 0);
         Event gossip = heard(new Message.IHave(List.of()));
         Event news = heard(new Message.Headers(List.of()));
+        Event ping = heard(new Message.Ping(1));
         Event early = new Event.Heard(newcomer, new Message.Headers(List.of()), 10);
         Event earlyToo = new Event.Heard(newcomer, new Message.Headers(List.of()), 11);
 
         context.runOnContext(here -> {
-            List.of(gossip, hello, early, earlyToo, news, end).forEach(mailbox::put);
+            List.of(gossip, hello, early, earlyToo, news, ping, end).forEach(mailbox::put);
             mailbox.open();
         });
 
         assertThat(last.await(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(taken).containsExactly(news, gossip, hello, early, earlyToo, end);
+        assertThat(taken).containsExactly(news, ping, gossip, hello, early, earlyToo, end);
     }
 
     @Test

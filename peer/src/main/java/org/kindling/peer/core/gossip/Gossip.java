@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
@@ -25,6 +27,8 @@ import org.kindling.protocol.message.ShortIds;
  *
  * <p>Only checked content is relayed: {@link #filterNew} selects what needs a check, {@link #relay} takes what has
  * passed it.
+ *
+ * <p>Transactions wait for the {@link SendWindow} of a link; blocks and votes never do.
  */
 public final class Gossip {
     /** Upper bound of waiting transactions announced to one link at once, in several messages. */
@@ -147,21 +151,21 @@ public final class Gossip {
     }
 
     /** Relays checked foreign transactions to the mesh, in one message per link. */
-    public void relay(List<Transaction> accepted, Outbox out) {
+    public void relay(List<Transaction> accepted, long nowMillis, Outbox out) {
         accepted.forEach(transaction -> {
             markKnown(transaction.id());
             remember(transaction.id());
         });
-        push(accepted, mesh.members(), out);
+        push(accepted, mesh.members(), nowMillis, out);
     }
 
     /** Sends own transactions, which are on disk, to every link. */
-    public void publish(List<Transaction> own, Outbox out) {
+    public void publish(List<Transaction> own, long nowMillis, Outbox out) {
         own.forEach(transaction -> {
             markKnown(transaction.id());
             remember(transaction.id());
         });
-        push(own, new ArrayList<>(mesh.all()), out);
+        push(own, new ArrayList<>(mesh.all()), nowMillis, out);
     }
 
     /** Announces waiting transactions to every link again, at most {@link #ANNOUNCED_MAX}. */
@@ -176,17 +180,65 @@ public final class Gossip {
         }
     }
 
-    private void push(List<Transaction> transactions, List<GossipLink> to, Outbox out) {
+    private void push(List<Transaction> transactions, List<GossipLink> to, long nowMillis, Outbox out) {
         for (GossipLink gossipLink : to) {
-            MessagePacker messagePacker = new MessagePacker(gossipLink.link(), out);
+            MessagePacker messagePacker = new MessagePacker(gossipLink, out);
             for (Transaction transaction : transactions) {
-                if (gossipLink.wants(transaction.id()) && !seen.isHeldBy(transaction.id(), gossipLink.link())) {
+                if (!lacks(gossipLink, transaction.id())) {
+                    continue;
+                }
+                if (gossipLink.isBusy()) {
+                    gossipLink.queue(transaction);
+                } else {
                     messagePacker.add(transaction);
-                    seen.addHolder(transaction.id(), gossipLink.link());
                 }
             }
-            messagePacker.flush();
+            messagePacker.finish(nowMillis);
         }
+    }
+
+    private boolean lacks(GossipLink gossipLink, Hash transaction) {
+        return gossipLink.wants(transaction) && !seen.isHeldBy(transaction, gossipLink.link());
+    }
+
+    /**
+     * Sends queued transactions if this pong opens the window, except those that the link has by now.
+     *
+     * @param shortestMillis the shortest round trip of other pings on this link
+     * @param waiting finds a transaction that still waits for a block
+     */
+    public void heardPong(
+            LinkId from,
+            Message.Pong pong,
+            long shortestMillis,
+            Function<Hash, Optional<Transaction>> waiting,
+            long nowMillis,
+            Outbox out) {
+        mesh.find(from).ifPresent(gossipLink -> {
+            gossipLink.window().pong(pong.nonce(), shortestMillis, nowMillis);
+            MessagePacker messagePacker = new MessagePacker(gossipLink, out);
+            for (Optional<Hash> next = gossipLink.nextQueued(); next.isPresent(); next = gossipLink.nextQueued()) {
+                if (lacks(gossipLink, next.get())) {
+                    waiting.apply(next.get()).ifPresent(messagePacker::add);
+                }
+            }
+            messagePacker.finish(nowMillis);
+        });
+    }
+
+    /** Size of the transactions that are queued for most links, see {@link Mesh#ofMostLinks}. */
+    public long unsentBytes() {
+        return mesh.hasQueued() ? mesh.ofMostLinks(GossipLink::queuedBytes) : 0;
+    }
+
+    /** The estimated time until most links have sent their queued transactions. */
+    public long unsentMillis(long nowMillis) {
+        return mesh.hasQueued() ? mesh.ofMostLinks(link -> link.window().millisFor(link.queuedBytes(), nowMillis)) : 0;
+    }
+
+    /** Whether transactions for this link have to wait. */
+    public boolean isBusy(LinkId link) {
+        return mesh.find(link).map(GossipLink::isBusy).orElse(false);
     }
 
     private void remember(Hash transaction) {
@@ -210,14 +262,13 @@ public final class Gossip {
         }
     }
 
-    public void answer(LinkId to, Message.IWant request, List<Transaction> found, Outbox out) {
-        mesh.find(to).ifPresent(gossipLink -> request.ids().forEach(gossipLink::requests));
-        MessagePacker messagePacker = new MessagePacker(to, out);
-        for (Transaction transaction : found) {
-            seen.addHolder(transaction.id(), to);
-            messagePacker.add(transaction);
-        }
-        messagePacker.flush();
+    public void answer(LinkId to, Message.IWant request, List<Transaction> found, long nowMillis, Outbox out) {
+        mesh.find(to).ifPresent(gossipLink -> {
+            request.ids().forEach(gossipLink::requests);
+            MessagePacker messagePacker = new MessagePacker(gossipLink, out);
+            found.forEach(messagePacker::add);
+            messagePacker.finish(nowMillis);
+        });
     }
 
     /** Handles the response that announced transactions are not available. */
@@ -330,12 +381,17 @@ public final class Gossip {
         TransactionRequests.Expired expired = transactionRequests.takeExpired(nowMillis);
         expired.retries().forEach((link, missing) -> out.send(link, new Message.IWant(missing)));
         mesh.maintain(nowMillis, out);
+        mesh.all().forEach(gossipLink -> ping(gossipLink, nowMillis, out));
         announceRecent(out);
         history.addFirst(new ArrayList<>());
         while (history.size() > limits.historyHeartbeats()) {
             history.removeLast();
         }
         return List.copyOf(expired.late());
+    }
+
+    private static void ping(GossipLink gossipLink, long nowMillis, Outbox out) {
+        gossipLink.window().ping(nowMillis).ifPresent(ping -> out.send(gossipLink.link(), ping));
     }
 
     private void announceRecent(Outbox out) {
@@ -365,18 +421,18 @@ public final class Gossip {
         return Math.min(nextHeartbeatMillis, votes.nextDeadline());
     }
 
-    /** Packs transactions into messages within the limits of message and frame. */
-    private static final class MessagePacker {
+    /** Sends transactions to one link, in messages within the limits of message and frame. */
+    private final class MessagePacker {
         /** Half a frame, which leaves room for the encoding of many small transactions. */
         private static final int BYTES_MAX = 512 * 1024;
 
-        private final LinkId link;
+        private final GossipLink to;
         private final Outbox out;
         private List<Transaction> pending = new ArrayList<>();
         private int bytes;
 
-        MessagePacker(LinkId link, Outbox out) {
-            this.link = link;
+        MessagePacker(GossipLink to, Outbox out) {
+            this.to = to;
             this.out = out;
         }
 
@@ -386,11 +442,18 @@ public final class Gossip {
             }
             pending.add(transaction);
             bytes += transaction.sizeBytes();
+            to.window().sent(transaction.sizeBytes());
+            seen.addHolder(transaction.id(), to.link());
         }
 
-        void flush() {
+        void finish(long nowMillis) {
+            flush();
+            ping(to, nowMillis, out);
+        }
+
+        private void flush() {
             if (!pending.isEmpty()) {
-                out.send(link, new Message.Transactions(pending));
+                out.send(to.link(), new Message.Transactions(pending));
                 pending = new ArrayList<>();
                 bytes = 0;
             }

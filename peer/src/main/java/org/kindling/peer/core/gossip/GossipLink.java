@@ -1,21 +1,34 @@
 package org.kindling.peer.core.gossip;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Transaction;
 
 /** Gossip state of one link. */
 final class GossipLink {
     private static final int DECLINED_MAX = 4_096;
     private static final int BLOCKS_MAX = 64;
+    static final int QUEUED_MAX = 16_384;
 
     private final LinkId link;
     private final Set<Hash> declined = BoundedMap.set(DECLINED_MAX);
     private final Set<Hash> blocks = BoundedMap.set(BLOCKS_MAX);
+    private final SendWindow window = new SendWindow();
+    /** Transactions that wait for the window, the oldest first. */
+    private final Deque<Queued> queued = new ArrayDeque<>(0);
+
+    private long queuedBytes;
     private boolean isInMesh;
     private long graftableAtMillis;
+
+    /** Only the id, so that a stalled link keeps no transactions in memory. */
+    private record Queued(Hash transaction, int bytes) {}
 
     GossipLink(LinkId link) {
         this.link = link;
@@ -58,6 +71,39 @@ final class GossipLink {
 
     boolean wants(Hash transaction) {
         return !declined.contains(transaction);
+    }
+
+    SendWindow window() {
+        return window;
+    }
+
+    /** Whether a new transaction has to wait. */
+    boolean isBusy() {
+        return !queued.isEmpty() || !window.isOpen();
+    }
+
+    /** If too many wait, the oldest is dropped, which is the most likely to be in a block already. */
+    void queue(Transaction transaction) {
+        if (queued.size() == QUEUED_MAX) {
+            dequeue();
+        }
+        queued.addLast(new Queued(transaction.id(), transaction.sizeBytes()));
+        queuedBytes += transaction.sizeBytes();
+    }
+
+    private Hash dequeue() {
+        Queued oldest = queued.removeFirst();
+        queuedBytes -= oldest.bytes();
+        return oldest.transaction();
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    /** Removes the next waiting transaction, if the window is open. */
+    Optional<Hash> nextQueued() {
+        return window.isOpen() && !queued.isEmpty() ? Optional.of(dequeue()) : Optional.empty();
     }
 
     void noteBlock(Hash block) {

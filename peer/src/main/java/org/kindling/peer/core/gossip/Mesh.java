@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
@@ -56,6 +57,33 @@ final class Mesh {
 
     List<GossipLink> members() {
         return select(GossipLink::isInMesh);
+    }
+
+    boolean hasQueued() {
+        for (GossipLink gossipLink : links.values()) {
+            if (gossipLink.queuedBytes() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * The highest value that more than half of all links reach, and more than half of the outbound ones; without
+     * outbound links, every link. There must be a link. Rationale: one slow peer says nothing about the network, and
+     * anyone can open inbound links.
+     */
+    long ofMostLinks(ToLongFunction<GossipLink> value) {
+        long[] all = links.values().stream().mapToLong(value).sorted().toArray();
+        long[] outbound = select(GossipLink::isOutbound).stream()
+                .mapToLong(value)
+                .sorted()
+                .toArray();
+        return outbound.length == 0 ? all[0] : Math.min(lowerMedian(all), lowerMedian(outbound));
+    }
+
+    private static long lowerMedian(long[] ascending) {
+        return ascending[(ascending.length - 1) / 2];
     }
 
     /** A few links outside the mesh, selected at random each time. */

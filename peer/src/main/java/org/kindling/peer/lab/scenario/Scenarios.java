@@ -36,6 +36,7 @@ import org.kindling.peer.lab.scenario.finality.ValidatorsGone;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLate;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLeak;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLoseDisks;
+import org.kindling.peer.lab.scenario.finality.ValidatorsOverloaded;
 import org.kindling.peer.lab.scenario.finality.ValidatorsRestart;
 import org.kindling.peer.lab.scenario.finality.ValidatorsSplit;
 import org.kindling.peer.lab.scenario.finality.WorkWithFinality;
@@ -80,6 +81,7 @@ public final class Scenarios {
             SybilsSwallow.connectedFirst(),
             new StandInsServe(),
             new ValidatorsDecide(),
+            new ValidatorsOverloaded(),
             ValidatorsGone.forAMinute(),
             ValidatorsGone.forAnHour(),
             ValidatorsGone.forADay(),

@@ -57,7 +57,7 @@ class GossipTest {
     void anOwnTransactionIsSentToEveryLink() {
         List<LinkId> links = connect(20);
 
-        gossip.publish(List.of(payment), out);
+        gossip.publish(List.of(payment), NOW, out);
 
         assertThat(receiversOf(Message.Transactions.class)).containsExactlyInAnyOrderElementsOf(links);
     }
@@ -67,7 +67,7 @@ class GossipTest {
         connect(20);
         gossip.filterNew(link(0), List.of(payment));
 
-        gossip.relay(List.of(payment), out);
+        gossip.relay(List.of(payment), NOW, out);
 
         assertThat(receiversOf(Message.Transactions.class))
                 .hasSize(LIMITS.meshTarget() - 1)
@@ -101,7 +101,7 @@ class GossipTest {
         gossip.filterNew(link(0), List.of(forged));
 
         List<Transaction> unchecked = gossip.filterNew(link(1), List.of(payment));
-        gossip.relay(List.of(payment), out);
+        gossip.relay(List.of(payment), NOW, out);
 
         assertThat(unchecked).containsExactly(payment);
         assertThat(gossip.filterNew(link(2), List.of(payment, forged))).isEmpty();
@@ -126,10 +126,10 @@ class GossipTest {
     void aRequestCancelsAnEarlierRefusal() {
         connect(2);
         gossip.heardIDontWant(link(1), new Message.IDontWant(List.of(payment.id())));
-        gossip.answer(link(1), new Message.IWant(List.of(payment.id())), List.of(), out);
+        gossip.answer(link(1), new Message.IWant(List.of(payment.id())), List.of(), NOW, out);
         out.drain();
 
-        gossip.relay(List.of(payment), out);
+        gossip.relay(List.of(payment), NOW, out);
 
         assertThat(receiversOf(Message.Transactions.class)).contains(link(1));
     }
@@ -225,7 +225,7 @@ class GossipTest {
     void aRequestedTransactionIsSent() {
         connect(2);
 
-        gossip.answer(link(1), new Message.IWant(List.of(payment.id())), List.of(payment), out);
+        gossip.answer(link(1), new Message.IWant(List.of(payment.id())), List.of(payment), NOW, out);
 
         assertThat(receiversOf(Message.Transactions.class)).containsExactly(link(1));
     }
@@ -235,7 +235,7 @@ class GossipTest {
         connect(4);
         gossip.heardIDontWant(link(1), new Message.IDontWant(List.of(payment.id())));
 
-        gossip.publish(List.of(payment), out);
+        gossip.publish(List.of(payment), NOW, out);
 
         assertThat(receiversOf(Message.Transactions.class)).containsExactlyInAnyOrder(link(0), link(2), link(3));
     }
@@ -288,7 +288,7 @@ class GossipTest {
     void linksOutsideTheMeshReceiveIdsAtTheHeartbeat() {
         connect(20);
         gossip.filterNew(link(0), List.of(payment));
-        gossip.relay(List.of(payment), out);
+        gossip.relay(List.of(payment), NOW, out);
         List<LinkId> receivers = receiversOf(Message.Transactions.class);
 
         gossip.wake(NOW + LIMITS.heartbeatMillis(), out);

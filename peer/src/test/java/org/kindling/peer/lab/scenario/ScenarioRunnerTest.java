@@ -49,6 +49,7 @@ final class ScenarioRunnerTest {
                         "sybils-outlast",
                         "stand-ins-serve",
                         "validators-decide",
+                        "validators-overloaded",
                         "validators-gone-for-a-minute",
                         "validators-gone-for-an-hour",
                         "validators-gone-for-a-day",

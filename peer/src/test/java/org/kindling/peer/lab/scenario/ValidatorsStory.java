@@ -18,6 +18,7 @@ import org.kindling.peer.lab.scenario.finality.ValidatorsGone;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLate;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLeak;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLoseDisks;
+import org.kindling.peer.lab.scenario.finality.ValidatorsOverloaded;
 import org.kindling.peer.lab.scenario.finality.ValidatorsRestart;
 import org.kindling.peer.lab.scenario.finality.ValidatorsSplit;
 
@@ -28,6 +29,11 @@ final class ValidatorsStory {
         RunReport report = ScenarioAssert.passes(new ValidatorsDecide(), seed, 10);
 
         assertThat(report.figures().get("slotsToFinalP95")).isLessThanOrEqualTo(2);
+    }
+
+    @Seeds(2)
+    void underOverloadBlocksKeepTheirPaceAndAcceptedTransactionsBecomeFinalSoon(long seed) {
+        ScenarioAssert.passes(new ValidatorsOverloaded(), seed, 4);
     }
 
     @Seeds(5)

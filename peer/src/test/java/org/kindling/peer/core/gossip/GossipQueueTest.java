@@ -1,0 +1,117 @@
+package org.kindling.peer.core.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.kindling.peer.boundary.Action;
+import org.kindling.peer.boundary.Direction;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.message.Message;
+
+/** Transactions that wait for the window of a link. */
+final class GossipQueueTest {
+    private static final long NOW = 1_000_000;
+    private static final LinkId SLOW = new LinkId(Direction.OUTBOUND, 1);
+    private static final LinkId FAST = new LinkId(Direction.OUTBOUND, 2);
+    /** Several windows. */
+    private static final List<Transaction> PAYMENTS = IntStream.range(0, 600)
+            .mapToObj(nonce -> BlockFixture.pay(BlockFixture.ALICE, nonce, BlockFixture.BOB, 1))
+            .toList();
+
+    private final Outbox out = new Outbox();
+    private final Gossip gossip = new Gossip(Limits.standard().gossip(), new SplittableRandom(1), NOW);
+    private final Map<Hash, Transaction> waiting = new LinkedHashMap<>();
+
+    private void publishTo(LinkId... links) {
+        for (LinkId link : links) {
+            gossip.settled(link, List.of(), NOW, out);
+        }
+        PAYMENTS.forEach(payment -> waiting.put(payment.id(), payment));
+        gossip.publish(PAYMENTS, NOW, out);
+    }
+
+    /** What this link receives while it answers all pings, and no other link does. */
+    private List<Transaction> receivedBy(LinkId link) {
+        List<Transaction> received = new ArrayList<>();
+        for (List<Action> actions = out.drain(); !actions.isEmpty(); actions = out.drain()) {
+            for (Action action : actions) {
+                if (action instanceof Action.Send send && send.link().equals(link)) {
+                    receive(link, send.message(), received);
+                }
+            }
+        }
+        return received;
+    }
+
+    private void receive(LinkId link, Message message, List<Transaction> received) {
+        if (message instanceof Message.Transactions batch) {
+            received.addAll(batch.transactions());
+        } else if (message instanceof Message.Ping ping) {
+            gossip.heardPong(
+                    link, new Message.Pong(ping.nonce()), 0, id -> Optional.ofNullable(waiting.get(id)), NOW, out);
+        }
+    }
+
+    @Test
+    void aBlockOvertakesAllButOneWindowOfTransactions() {
+        publishTo(SLOW);
+
+        gossip.publish(new BlockFixture().next(new BlockFixture().genesis()), out);
+
+        List<Message> sent = out.drain().stream()
+                .map(action -> ((Action.Send) action).message())
+                .toList();
+        assertThat(sent).last().isInstanceOf(Message.CompactBlock.class);
+        assertThat(sent.stream()
+                        .filter(Message.Transactions.class::isInstance)
+                        .flatMap(batch -> ((Message.Transactions) batch).transactions().stream())
+                        .mapToInt(Transaction::sizeBytes)
+                        .sum())
+                .isCloseTo(SendWindow.BYTES_AT_START, within(PAYMENTS.get(1).sizeBytes()));
+        assertThat(gossip.unsentBytes()).isPositive();
+    }
+
+    @Test
+    void aLinkThatAnswersGetsAllInOrderAndOneSlowLinkIsNoBacklog() {
+        publishTo(SLOW, FAST);
+
+        assertThat(receivedBy(FAST)).isEqualTo(PAYMENTS);
+        assertThat(gossip.isBusy(SLOW)).isTrue();
+        assertThat(gossip.unsentBytes()).isZero();
+        assertThat(gossip.unsentMillis(NOW + 10_000)).isZero();
+    }
+
+    @Test
+    void aMajorityOfSlowInboundLinksIsNoBacklog() {
+        publishTo(FAST, new LinkId(Direction.INBOUND, 1), new LinkId(Direction.INBOUND, 2));
+
+        receivedBy(FAST);
+
+        assertThat(gossip.unsentBytes()).isZero();
+    }
+
+    @Test
+    void whatIsInABlockOrAtTheLinkByThenIsNotSent() {
+        publishTo(SLOW);
+        Transaction included = PAYMENTS.get(598);
+        Transaction received = PAYMENTS.get(599);
+
+        waiting.remove(included.id());
+        gossip.filterNew(SLOW, List.of(received));
+
+        assertThat(receivedBy(SLOW)).isEqualTo(PAYMENTS.subList(0, 598));
+    }
+}

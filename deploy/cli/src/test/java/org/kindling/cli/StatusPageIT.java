@@ -263,14 +263,15 @@ final class StatusPageIT {
     }
 
     @Test
-    void longWordsWrapAndNextTryIsRelative() throws Exception {
+    void longWordsWrapAndNextAttemptIsRelative() throws Exception {
         Page page = open("a");
         Locator name = row(page, "Ways to find peers", "remembered peers").getByText("remembered peers");
 
         page.waitForCondition(() -> page.locator("#sources").textContent().contains("in "));
 
         assertThat(name).hasCSS("overflow-wrap", "break-word");
-        assertThat(page.locator("#sources td[data-name='Next try']").allTextContents())
+        assertThat(page.locator("#sources td[data-name='Next attempt']").allTextContents())
+                .isNotEmpty()
                 .allMatch(text -> text.matches("|now|in [0-9]+ (s|min|h)"));
     }
 

@@ -370,7 +370,7 @@ final class Finality {
                 slots > (long) OVERDUE_CHECKPOINTS * spec.voting().checkpointSlots() && now.isAfter(lastRivalSearch);
         if (isOverdue) {
             lastRivalSearch = now;
-            chain.seekSideBranch();
+            chain.seekSideBranch(spec.beginOf(lastFinal.slot()));
         }
         if (chain.isPrefixOfBestHeaders() || reportStallAfter == null) {
             reportStallAfter =

@@ -134,10 +134,11 @@ final class BlockTree {
         return node.laggingJustifiedSlot().filter(justifiedInBlocks::isAfter).isEmpty() && descendsFromJustified(node);
     }
 
-    /** The newest header beside the best branch whose block is neither applied nor refused. */
+    /** The newest header beside the best branch, from this time on, whose block is neither applied nor refused. */
     @SuppressWarnings("ReferenceEquality") // a header that was forgotten may have been added again since
-    Optional<BlockNode> newestSideHeader() {
+    Optional<BlockNode> newestSideHeader(long fromMillis) {
         return latest.stream()
+                .filter(node -> node.header().timeMillis() >= fromMillis)
                 .filter(node -> nodes.find(node.id()).orElse(null) == node && !best.contains(node))
                 .filter(node -> !node.isApplied() && !node.isRefused())
                 .reduce((older, newer) -> newer);

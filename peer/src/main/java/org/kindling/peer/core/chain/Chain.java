@@ -177,10 +177,12 @@ public final class Chain {
      *
      * <p>Rationale: headers do not show which checkpoints the votes in a branch justify. While nothing becomes final,
      * validators on a lighter branch may be unable to leave it, and all peers need its blocks to see why.
+     *
+     * @param fromMillis time of the final checkpoint; the votes in older blocks cannot justify a later one
      */
-    public void seekSideBranch() {
+    public void seekSideBranch(long fromMillis) {
         if (!tree.isFetchingWanted() && !isBehindBestHeader()) {
-            tree.newestSideHeader().ifPresent(tree::seek);
+            tree.newestSideHeader(fromMillis).ifPresent(tree::seek);
         }
     }
 

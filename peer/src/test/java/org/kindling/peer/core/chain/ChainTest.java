@@ -344,6 +344,20 @@ final class ChainTest {
     }
 
     @Test
+    void aSideBranchIsFetchedOnlyIfItIsNotOlderThanTheFinalCheckpoint() {
+        List<Block> main = ledger.run(ledger.genesis(), MINER, 5);
+        Block side = ledger.next(main.get(1), address(BOB));
+        Chain chain = new ChainFixture().take(main).chain();
+        chain.offerHeader(side.header(), ChainFixture.NOW);
+
+        chain.seekSideBranch(side.header().timeMillis() + 1);
+        assertThat(chain.missingBodies(8)).isEmpty();
+
+        chain.seekSideBranch(side.header().timeMillis());
+        assertThat(chain.missingBodies(8)).containsExactly(side.id());
+    }
+
+    @Test
     void aBlockWhoseBodyIsBeingAppliedIsNeverPruned() {
         ChainFixture small = withSideHeaders(10, 0);
         List<Block> main = ledger.run(ledger.genesis(), MINER, 30);

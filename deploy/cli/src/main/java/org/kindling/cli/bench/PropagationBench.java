@@ -224,7 +224,7 @@ final class PropagationBench {
             blockSizes.clear();
             submit(network, attempt % load.peers(), payments.subList(0, first));
             boolean areKnown = areKnown(network, payments.size());
-            await("the next block", () -> largestBlock().isPresent());
+            await("the next block", STATUS_MILLIS, () -> largestBlock().isPresent());
             String block = largestBlock().orElseThrow();
             if (areKnown && blockSizes.getOrDefault(block, 0L) >= FULL * load.blockPayments()) {
                 return block;

@@ -1,7 +1,5 @@
 package org.kindling.protocol;
 
-import com.google.protobuf.CodedOutputStream;
-
 /** Writes length-delimited protobuf fields whose contents are encoded already. */
 public final class CanonicalWriter {
     private static final int WIRE_TYPE_BITS = 3;
@@ -25,9 +23,15 @@ public final class CanonicalWriter {
 
     /** The size of a field with a content of this size. */
     public static int size(int field, int contentBytes) {
-        return CodedOutputStream.computeTagSize(field)
-                + CodedOutputStream.computeUInt32SizeNoTag(contentBytes)
-                + contentBytes;
+        return varintSize(field << WIRE_TYPE_BITS) + varintSize(contentBytes) + contentBytes;
+    }
+
+    private static int varintSize(int value) {
+        int size = 1;
+        for (int rest = value; rest > 0x7f; rest >>>= 7) {
+            size++;
+        }
+        return size;
     }
 
     /** Writes a field. */

@@ -101,13 +101,20 @@ final class OwnTransactions {
                 }
             }
         }
-        BitSet candidates = new BitSet(waiting.isEmpty() ? 0 : FILTER_BITS);
-        waiting.values().forEach(transaction -> candidates.set(filterBit(transaction)));
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        BitSet candidates = new BitSet(FILTER_BITS);
+        waiting.values().forEach(transaction -> candidates.set(filterBit(transaction.shortId())));
         List<Hash> found = new ArrayList<>();
         for (Block block : adopted) {
-            for (Transaction transaction : block.transactions()) {
-                if (candidates.get(filterBit(transaction)) && waiting.remove(transaction.id()) != null) {
-                    found.add(transaction.id());
+            long[] shortIds = block.shortIds();
+            for (int i = 0; i < shortIds.length; i++) {
+                if (candidates.get(filterBit(shortIds[i]))) {
+                    Hash id = block.transactions().get(i).id();
+                    if (waiting.remove(id) != null) {
+                        found.add(id);
+                    }
                 }
             }
         }
@@ -116,8 +123,8 @@ final class OwnTransactions {
     }
 
     /** Rationale: most transactions of a block were submitted elsewhere; their full ids need not be read. */
-    private static int filterBit(Transaction transaction) {
-        return (int) transaction.shortId() & (FILTER_BITS - 1);
+    private static int filterBit(long shortId) {
+        return (int) shortId & (FILTER_BITS - 1);
     }
 
     /** Offers all waiting transactions to the mempool again, and drops those that can no longer be included. */

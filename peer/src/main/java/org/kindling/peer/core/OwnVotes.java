@@ -199,7 +199,10 @@ final class OwnVotes {
     private boolean isOfFirstProposer(BlockHeader head, Slot slot) {
         return switch (ConsensusKind.of(spec)) {
             case PROOF_OF_WORK -> false;
-            case STAKE -> ProposerSlot.at(spec, head.timeMillis()).equals(new ProposerSlot(slot, 0));
+            case STAKE -> {
+                ProposerSlot turn = ProposerSlot.at(spec, head.timeMillis());
+                yield turn.rank() == 0 && turn.slot().value() == slot.value();
+            }
         };
     }
 

@@ -69,13 +69,6 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
         return digest.hash();
     }
 
-    /** Writes the SHA-256 hash of the first {@code length} bytes into an array, without other objects. */
-    static void sha256(byte[] bytes, int length, byte[] out, int at) {
-        Sha256 digest = Sha256.start();
-        digest.add(bytes, 0, length);
-        digest.end(out, at);
-    }
-
     /** The hash with a copy of these 32 bytes. */
     public static Hash of(byte[] copied) {
         return new Hash(Bytes.of(copied));

@@ -43,7 +43,7 @@ public final class MerkleTree {
     public static void writeLeafHash(Hash leaf, byte[] out, int at) {
         byte[] input = new byte[1 + Hash.SIZE];
         leaf.bytes().copyTo(input, 1);
-        Hash.sha256(input, input.length, out, at);
+        Sha256.start().hashInto(input, out, at);
     }
 
     /**
@@ -60,11 +60,12 @@ public final class MerkleTree {
         int count = nodes.length / Hash.SIZE;
         byte[] input = new byte[1 + 2 * Hash.SIZE];
         input[0] = NODE[0];
+        Sha256 digest = Sha256.start();
         while (count > 1) {
             int parents = 0;
             for (int left = 0; left + 1 < count; left += 2) {
                 System.arraycopy(nodes, left * Hash.SIZE, input, 1, 2 * Hash.SIZE);
-                Hash.sha256(input, input.length, nodes, parents++ * Hash.SIZE);
+                digest.hashInto(input, nodes, parents++ * Hash.SIZE);
             }
             if (count % 2 == 1) {
                 System.arraycopy(nodes, (count - 1) * Hash.SIZE, nodes, parents++ * Hash.SIZE, Hash.SIZE);

@@ -77,8 +77,18 @@ final class Sha256 {
 
     /** Writes the hash into an array, after which the digest is empty again. */
     void end(byte[] out, int at) {
+        end(gathered, count, out, at);
+    }
+
+    /** Writes the hash of a whole input into an array; the digest must be empty, and can be used like this again. */
+    void hashInto(byte[] input, byte[] out, int at) {
+        isOpen = true;
+        end(input, input.length, out, at);
+    }
+
+    private void end(byte[] last, int length, byte[] out, int at) {
         try {
-            digest.update(gathered, 0, count);
+            digest.update(last, 0, length);
             digest.digest(out, at, Hash.SIZE);
         } catch (DigestException e) {
             throw new InvariantBroken("no room for a hash: " + e.getMessage());

@@ -1,9 +1,7 @@
 package org.kindling.protocol.ledger;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.MerkleTree;
 
 /** A block: a header with its transactions and votes. Validation checks that they match. */
 public final class Block {
@@ -14,22 +12,14 @@ public final class Block {
     public static final int TRANSACTIONS_MAX = 8192;
 
     private final BlockHeader header;
-    private final List<Transaction> transactions;
+    private final TransactionList transactions;
     private final BlockVotes votes;
-    private final int sizeBytes;
-    /** Computed on first use, because blocks from the own disk are read without it. */
-    private volatile @Nullable Hash transactionRoot;
 
     /** A block as received or produced. */
     public Block(BlockHeader header, List<Transaction> transactions, BlockVotes votes) {
         this.header = header;
-        this.transactions = List.copyOf(transactions);
+        this.transactions = TransactionList.of(transactions);
         this.votes = votes;
-        int bytes = 0;
-        for (Transaction transaction : this.transactions) {
-            bytes += transaction.sizeBytes();
-        }
-        this.sizeBytes = bytes;
     }
 
     /** A block without votes and evidence. */
@@ -44,6 +34,11 @@ public final class Block {
     /** The transactions, in the order in which they are applied. */
     public List<Transaction> transactions() {
         return transactions;
+    }
+
+    /** The {@link Transaction#shortId} of each transaction, as a new array. */
+    public long[] shortIds() {
+        return transactions.shortIds();
     }
 
     /** The votes and slashing evidence. */
@@ -62,27 +57,17 @@ public final class Block {
 
     /** Whether the header has the root of these transactions. */
     public boolean hasTransactionRoot() {
-        Hash root = transactionRoot;
-        if (root == null) {
-            root = transactionRoot(transactions);
-            transactionRoot = root;
-        }
-        return root.equals(header.transactionRoot());
+        return transactions.root().equals(header.transactionRoot());
     }
 
     /** The RFC 9162 root over the ids of these transactions. */
     public static Hash transactionRoot(List<Transaction> transactions) {
-        byte[] leaves = new byte[transactions.size() * Hash.SIZE];
-        int count = 0;
-        for (Transaction transaction : transactions) {
-            transaction.writeLeafHash(leaves, count++ * Hash.SIZE);
-        }
-        return MerkleTree.rootOfLeafHashes(leaves);
+        return TransactionList.of(transactions).root();
     }
 
     /** The total size of the transactions' canonical encodings, which {@link #BYTES_MAX} limits. */
     public int sizeBytes() {
-        return sizeBytes;
+        return transactions.sizeBytes();
     }
 
     @Override

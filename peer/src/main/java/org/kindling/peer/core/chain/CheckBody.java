@@ -43,7 +43,7 @@ record CheckBody(Block block, Unverified unverified) implements Computation {
         if (block.sizeBytes() > Block.BYTES_MAX) {
             return failed(Fault.BLOCK_TOO_LARGE, true);
         }
-        if (hasDuplicates(transactions)) {
+        if (hasDuplicates()) {
             return failed(Fault.BLOCK_TRANSACTION, true);
         }
         for (Transaction transaction : unverified.transactions()) {
@@ -75,15 +75,16 @@ record CheckBody(Block block, Unverified unverified) implements Computation {
                                 && proof.second().isTrulySigned(rule));
     }
 
-    private static boolean hasDuplicates(List<Transaction> transactions) {
-        long[] shortIds = new long[transactions.size()];
-        for (int i = 0; i < shortIds.length; i++) {
-            shortIds[i] = transactions.get(i).shortId();
-        }
+    private boolean hasDuplicates() {
+        long[] shortIds = block.shortIds();
         Arrays.sort(shortIds);
         for (int i = 1; i < shortIds.length; i++) {
             if (shortIds[i] == shortIds[i - 1]) {
-                return transactions.stream().map(Transaction::id).distinct().count() < shortIds.length;
+                return block.transactions().stream()
+                                .map(Transaction::id)
+                                .distinct()
+                                .count()
+                        < shortIds.length;
             }
         }
         return false;

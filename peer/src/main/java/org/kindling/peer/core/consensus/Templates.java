@@ -6,6 +6,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionList;
 
 /** Assembles the next block for a {@link Producer}. */
 public interface Templates {
@@ -17,7 +18,7 @@ public interface Templates {
      */
     record Template(BlockHeader.Fields fields, List<Transaction> transactions, BlockVotes votes, long staleAtMillis) {
         public Template {
-            transactions = List.copyOf(transactions);
+            transactions = TransactionList.of(transactions);
         }
     }
 

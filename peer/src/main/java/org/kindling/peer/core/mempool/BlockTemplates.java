@@ -17,14 +17,13 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Slot;
-import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionList;
 import org.kindling.protocol.ledger.TwoVotes;
 import org.kindling.protocol.ledger.Vote;
 
@@ -82,7 +81,8 @@ public final class BlockTemplates implements Templates {
         BlockVotes blockVotes = votesFor(parent, time);
         int changesLeft =
                 chain.votesInBlocks().changesLeft() - blockVotes.guilt().size();
-        List<Transaction> chosen = mempool.select(chain.state(), height, bytesMax.getAsInt(), changesLeft);
+        TransactionList chosen =
+                TransactionList.of(mempool.select(chain.state(), height, bytesMax.getAsInt(), changesLeft));
         LedgerState after = transition
                 .apply(
                         chain.ledgerState(),
@@ -93,7 +93,7 @@ public final class BlockTemplates implements Templates {
                 height,
                 parent.id(),
                 time,
-                Block.transactionRoot(chosen),
+                chosen.root(),
                 chosen.size(),
                 after.accounts().root(),
                 chain.historyRootForNext(),

@@ -18,6 +18,7 @@ import org.kindling.peer.core.chain.BlockOutcome;
 import org.kindling.peer.core.chain.ChainChange;
 import org.kindling.peer.core.chain.Unverified;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
+import org.kindling.peer.core.gossip.CompactBlocks;
 import org.kindling.peer.core.gossip.CompactBlocks.Assembly;
 import org.kindling.peer.core.gossip.CompactBlocks.Offer;
 import org.kindling.peer.core.session.Session;
@@ -436,21 +437,12 @@ final class BlockHandler {
     /** Requests all missing blocks that are not on their way; called after every step. */
     void requestMissing(long nowMillis) {
         if (!components.isStorageBroken) {
-            List<Offer> offers = new ArrayList<>();
-            components.sync.requestBlocks(block -> comesInCompactForm(block, offers), nowMillis, components.out);
-            offers.forEach(offer -> assemble(offer, nowMillis));
+            CompactBlocks compact = components.compactBlocks;
+            for (Hash block : components.sync.requestBlocks(compact::hasCompactForm, nowMillis, components.out)) {
+                compact.takeSetAside(block).ifPresent(offer -> assemble(offer, nowMillis));
+            }
             requestDamaged(nowMillis);
         }
-    }
-
-    /** @param offers receives the compact form if it was set aside */
-    private boolean comesInCompactForm(Hash block, List<Offer> offers) {
-        if (components.compactBlocks.isAssembling(block)) {
-            return true;
-        }
-        Optional<Offer> offer = components.compactBlocks.takeSetAside(block);
-        offer.ifPresent(offers::add);
-        return offer.isPresent();
     }
 
     /** Requests a block that is damaged on disk from any link. */

@@ -125,9 +125,14 @@ public final class CompactBlocks {
         }
     }
 
-    /** Removes and returns the compact form that was set aside, so that each is tried once. */
+    /** Whether the block is being assembled, or a compact form of it was set aside. */
+    public boolean hasCompactForm(Hash block) {
+        return isAssembling(block) || setAside.containsKey(block);
+    }
+
+    /** Removes and returns the form that was set aside, so that each is tried once; not during an assembly. */
     public Optional<Offer> takeSetAside(Hash block) {
-        return Optional.ofNullable(setAside.remove(block));
+        return isAssembling(block) ? Optional.empty() : Optional.ofNullable(setAside.remove(block));
     }
 
     /** Whether missing transactions of this block are requested from any link. */

@@ -156,11 +156,21 @@ public final class Sync {
         return Optional.ofNullable(best);
     }
 
-    /** Requests all missing bodies that are not on their way. */
-    public void requestBlocks(Predicate<Hash> isExpected, long nowMillis, Outbox out) {
+    /**
+     * Requests all missing bodies that are not on their way.
+     *
+     * @param isExpected whether a body comes in another way
+     * @return the missing bodies that were left out for that reason
+     */
+    public List<Hash> requestBlocks(Predicate<Hash> isExpected, long nowMillis, Outbox out) {
+        List<Hash> expected = new ArrayList<>();
         Map<LinkId, List<Hash>> requestsByLink = new LinkedHashMap<>();
         for (Hash block : chain.missingBodies(limits.blocksAhead())) {
-            if (requests.isOpen(block) || isExpected.test(block)) {
+            if (requests.isOpen(block)) {
+                continue;
+            }
+            if (isExpected.test(block)) {
+                expected.add(block);
                 continue;
             }
             Optional<SyncPeer> syncPeer = bestFor(block, nowMillis);
@@ -173,6 +183,7 @@ public final class Sync {
                     .add(block);
         }
         requestsByLink.forEach((link, blocks) -> out.send(link, new Message.GetBlocks(blocks)));
+        return expected;
     }
 
     /** The link with the fewest open requests whose tip is high enough; one that was late only if there is no other. */

@@ -42,8 +42,9 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
         components
                 .sessions
                 .find(link)
-                .ifPresent(session -> components.gossip.heardPong(
-                        link, pong, session.pingMillis(), components.mempool::find, nowMillis, components.out));
+                .ifPresent(session -> components.gossip.heardPong(link, pong, session.pingMillis(), nowMillis));
+        handlers.requests().sendQueuedBlocks(link, nowMillis);
+        components.gossip.sendQueued(link, components.mempool::find, nowMillis, components.out);
         return noFault();
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.PeerRecord;
@@ -111,15 +112,34 @@ record RequestHandler(PeerComponents components) {
         int remaining = components.setup.limits().sync().blocksPerLink();
         for (Hash id : request.ids().stream().distinct().toList()) {
             remaining--;
-            Optional<Block> block = remaining >= 0 ? served(to, id, nowMillis) : Optional.empty();
-            if (block.isPresent()) {
-                components.out.send(to, new Message.FullBlock(block.get()));
-                components.gossip.noteBlock(to, id);
-            } else {
+            if (remaining < 0 || !components.gossip.queueRequestedBlock(to, id)) {
                 missing.add(id);
             }
         }
+        missing.addAll(0, sendWhileOpen(to, nowMillis));
         notFound(to, missing);
+    }
+
+    /** Sends requested blocks that have waited for the window of this link. */
+    void sendQueuedBlocks(LinkId to, long nowMillis) {
+        notFound(to, sendWhileOpen(to, nowMillis));
+    }
+
+    /** @return blocks whose turn it was, and that cannot be served */
+    private List<Hash> sendWhileOpen(LinkId to, long nowMillis) {
+        List<Hash> missing = new ArrayList<>();
+        Gossip gossip = components.gossip;
+        for (Optional<Hash> id = gossip.nextRequestedBlock(to); id.isPresent(); id = gossip.nextRequestedBlock(to)) {
+            Optional<Block> block = served(to, id.get(), nowMillis);
+            if (block.isPresent()) {
+                gossip.respond(
+                        to, new Message.FullBlock(block.get()), block.get().sizeBytes(), nowMillis, components.out);
+                gossip.noteBlock(to, id.get());
+            } else {
+                missing.add(id.get());
+            }
+        }
+        return missing;
     }
 
     private Optional<Block> served(LinkId to, Hash id, long nowMillis) {
@@ -143,7 +163,9 @@ record RequestHandler(PeerComponents components) {
                 requested.add(all.get(position));
             }
         }
-        components.out.send(to, new Message.BlockTransactions(request.block(), requested));
+        int bytes = requested.stream().mapToInt(Transaction::sizeBytes).sum();
+        components.gossip.respond(
+                to, new Message.BlockTransactions(request.block(), requested), bytes, nowMillis, components.out);
     }
 
     /** A busy link gets NotFound, so that it asks another peer at once. */

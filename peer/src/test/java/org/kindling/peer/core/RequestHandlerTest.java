@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.LastSigned;
@@ -14,9 +15,11 @@ import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.SavedAddressBook;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.Message;
 
@@ -43,6 +46,58 @@ class RequestHandlerTest {
         one.hear(link, new Message.GetBlocks(Collections.nCopies(Message.BLOCKS_ASKED_MAX, block)));
 
         assertThat(one.sent(link)).hasSize(1).hasOnlyElementsOfType(Message.FullBlock.class);
+    }
+
+    /** Each is larger than the window of a new link. */
+    private List<Block> largeBlocks(int count) {
+        Payload record = new Payload.Inscription(Bytes.wrap(new byte[60_000]));
+        List<Block> blocks = new ArrayList<>();
+        Block block = ledger.genesis();
+        for (int nonce = 0; nonce < count; nonce++) {
+            block = ledger.next(
+                    block,
+                    BlockFixture.order(
+                            BlockFixture.ALICE,
+                            nonce,
+                            ledger.spec().feeMin(Transaction.BYTES_MAX).units(),
+                            record));
+            one.hear(link, new Message.FullBlock(block));
+            one.serve();
+            blocks.add(block);
+        }
+        one.actions.clear();
+        return blocks;
+    }
+
+    @Test
+    void furtherLargeBlocksWaitUntilTheLinkHasReceivedTheFirstAndAreSentOnce() {
+        List<Block> blocks = largeBlocks(3);
+        List<Hash> ids = blocks.stream().map(Block::id).toList();
+
+        one.hear(link, new Message.GetBlocks(ids));
+        one.hear(link, new Message.GetBlocks(ids.subList(1, 3)));
+        assertThat(one.sent(link, Message.FullBlock.class)).containsExactly(new Message.FullBlock(blocks.get(0)));
+        for (int i = 0; i < one.sent(link, Message.Ping.class).size(); i++) {
+            one.hear(
+                    link,
+                    new Message.Pong(one.sent(link, Message.Ping.class).get(i).nonce()));
+        }
+
+        assertThat(one.sent(link, Message.FullBlock.class))
+                .extracting(Message.FullBlock::block)
+                .isEqualTo(blocks);
+    }
+
+    @Test
+    void atMostSixteenRequestedBlocksWait() {
+        one.hear(link, new Message.GetBlocks(List.of(largeBlocks(1).get(0).id())));
+        List<Hash> ids = IntStream.range(0, 17)
+                .mapToObj(number -> Hash.sha256(new byte[] {(byte) number}))
+                .toList();
+
+        ids.forEach(id -> one.hear(link, new Message.GetBlocks(List.of(id))));
+
+        assertThat(one.sent(link, Message.NotFound.class)).containsExactly(new Message.NotFound(ids.subList(16, 17)));
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.kindling.protocol.message.ShortIds;
  * <p>Only checked content is relayed: {@link #filterNew} selects what needs a check, {@link #relay} takes what has
  * passed it.
  *
- * <p>Transactions wait for the {@link SendWindow} of a link; blocks and votes never do.
+ * <p>Transactions and requested full blocks wait for the {@link SendWindow} of a link; new blocks and votes never do.
  */
 public final class Gossip {
     /** Upper bound of waiting transactions announced to one link at once, in several messages. */
@@ -202,20 +202,21 @@ public final class Gossip {
     }
 
     /**
-     * Sends queued transactions if this pong opens the window, except those that the link has by now.
+     * Handles a pong, which may open the window of the link.
      *
      * @param shortestMillis the shortest round trip of other pings on this link
+     */
+    public void heardPong(LinkId from, Message.Pong pong, long shortestMillis, long nowMillis) {
+        mesh.find(from).ifPresent(gossipLink -> gossipLink.window().pong(pong.nonce(), shortestMillis, nowMillis));
+    }
+
+    /**
+     * Sends queued transactions while the window is open, except those that the link has by now.
+     *
      * @param waiting finds a transaction that still waits for a block
      */
-    public void heardPong(
-            LinkId from,
-            Message.Pong pong,
-            long shortestMillis,
-            Function<Hash, Optional<Transaction>> waiting,
-            long nowMillis,
-            Outbox out) {
-        mesh.find(from).ifPresent(gossipLink -> {
-            gossipLink.window().pong(pong.nonce(), shortestMillis, nowMillis);
+    public void sendQueued(LinkId to, Function<Hash, Optional<Transaction>> waiting, long nowMillis, Outbox out) {
+        mesh.find(to).ifPresent(gossipLink -> {
             MessagePacker messagePacker = new MessagePacker(gossipLink, out);
             for (Optional<Hash> next = gossipLink.nextQueued(); next.isPresent(); next = gossipLink.nextQueued()) {
                 if (lacks(gossipLink, next.get())) {
@@ -298,6 +299,31 @@ public final class Gossip {
         mesh.find(link).ifPresent(gossipLink -> gossipLink.noteBlock(block));
     }
 
+    /**
+     * Lets a block that a link has requested wait for its window.
+     *
+     * @return false if too many wait
+     */
+    public boolean queueRequestedBlock(LinkId link, Hash block) {
+        return mesh.find(link)
+                .map(gossipLink -> gossipLink.queueRequestedBlock(block))
+                .orElse(false);
+    }
+
+    /** Removes the block that this link has requested first, if its window is open. */
+    public Optional<Hash> nextRequestedBlock(LinkId link) {
+        return mesh.find(link).flatMap(GossipLink::nextRequestedBlock);
+    }
+
+    /** Sends a response with transactions of this size at once, and counts them in the window of the link. */
+    public void respond(LinkId to, Message response, int transactionBytes, long nowMillis, Outbox out) {
+        out.send(to, response);
+        mesh.find(to).ifPresent(gossipLink -> {
+            gossipLink.window().sent(transactionBytes);
+            ping(gossipLink, nowMillis, out);
+        });
+    }
+
     /** Sends an own block, which is on disk, to every link. */
     public void publish(Block own, Outbox out) {
         push(own, new ArrayList<>(mesh.all()), out);
@@ -341,11 +367,7 @@ public final class Gossip {
     }
 
     private static Message.CompactBlock compact(Block block) {
-        long[] shortIds = new long[block.transactions().size()];
-        for (int i = 0; i < shortIds.length; i++) {
-            shortIds[i] = block.transactions().get(i).shortId();
-        }
-        return new Message.CompactBlock(block.header(), new ShortIds(shortIds), block.votes());
+        return new Message.CompactBlock(block.header(), new ShortIds(block.shortIds()), block.votes());
     }
 
     // ------------------------------------------------------------------ votes
@@ -358,6 +380,7 @@ public final class Gossip {
 
     /** Relays new votes to the mesh, batched with others that arrive at about the same time. */
     public void relay(LinkId from, List<Vote> newVotes) {
+        newVotes.forEach(vote -> mesh.noteVoteSource(vote.validator(), from));
         votes.add(from, newVotes);
     }
 

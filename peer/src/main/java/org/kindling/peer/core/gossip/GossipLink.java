@@ -2,6 +2,7 @@ package org.kindling.peer.core.gossip;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.Direction;
@@ -15,6 +16,8 @@ final class GossipLink {
     private static final int DECLINED_MAX = 4_096;
     private static final int BLOCKS_MAX = 64;
     static final int QUEUED_MAX = 16_384;
+    /** Twice what a syncing peer requests at once, because it requests more after a time-out. */
+    private static final int REQUESTED_BLOCKS_MAX = 16;
 
     private final LinkId link;
     private final Set<Hash> declined = BoundedMap.set(DECLINED_MAX);
@@ -22,6 +25,9 @@ final class GossipLink {
     private final SendWindow window = new SendWindow();
     /** Transactions that wait for the window, the oldest first. */
     private final Deque<Queued> queued = new ArrayDeque<>(0);
+
+    /** Blocks that the link has requested and that wait for the window, the oldest request first. */
+    private final Set<Hash> requestedBlocks = new LinkedHashSet<>(0);
 
     private long queuedBytes;
     private boolean isInMesh;
@@ -104,6 +110,24 @@ final class GossipLink {
     /** Removes the next waiting transaction, if the window is open. */
     Optional<Hash> nextQueued() {
         return window.isOpen() && !queued.isEmpty() ? Optional.of(dequeue()) : Optional.empty();
+    }
+
+    /** @return false if too many wait */
+    boolean queueRequestedBlock(Hash block) {
+        if (requestedBlocks.size() < REQUESTED_BLOCKS_MAX) {
+            requestedBlocks.add(block);
+        }
+        return requestedBlocks.contains(block);
+    }
+
+    /** Removes the next requested block, if the window is open. */
+    Optional<Hash> nextRequestedBlock() {
+        if (requestedBlocks.isEmpty() || !window.isOpen()) {
+            return Optional.empty();
+        }
+        Hash oldest = requestedBlocks.iterator().next();
+        requestedBlocks.remove(oldest);
+        return Optional.of(oldest);
     }
 
     void noteBlock(Hash block) {

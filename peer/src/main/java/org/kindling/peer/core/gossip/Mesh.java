@@ -3,6 +3,7 @@ package org.kindling.peer.core.gossip;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -11,7 +12,9 @@ import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Outbox;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Shuffle;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.message.Message;
 
 /**
@@ -25,10 +28,14 @@ import org.kindling.protocol.message.Message;
  * it; then the outbound members remain.
  */
 final class Mesh {
+    private static final int VOTE_SOURCES_MAX = 32;
+
     private final Limits.Gossip limits;
     private final RandomGenerator random;
     /** Sorted by {@link LinkId}, so inbound links are in order of arrival. */
     private final TreeMap<LinkId, GossipLink> links = new TreeMap<>();
+
+    private final Map<PublicKey, LinkId> voteSources = new BoundedMap<>(VOTE_SOURCES_MAX);
 
     Mesh(Limits.Gossip limits, RandomGenerator random) {
         this.limits = limits;
@@ -69,17 +76,38 @@ final class Mesh {
     }
 
     /**
-     * The highest value that more than half of all links reach, and more than half of the outbound ones; without
-     * outbound links, every link. There must be a link. Rationale: one slow peer says nothing about the network, and
+     * The highest value that more than half of all links reach, and more than half of the {@link #referenceLinks};
+     * without those, every link. There must be a link. Rationale: one slow peer says nothing about the network, and
      * anyone can open inbound links.
      */
     long ofMostLinks(ToLongFunction<GossipLink> value) {
         long[] all = links.values().stream().mapToLong(value).sorted().toArray();
-        long[] outbound = select(GossipLink::isOutbound).stream()
-                .mapToLong(value)
-                .sorted()
-                .toArray();
-        return outbound.length == 0 ? all[0] : Math.min(lowerMedian(all), lowerMedian(outbound));
+        long[] reference = referenceLinks().stream().mapToLong(value).sorted().toArray();
+        return reference.length == 0 ? all[0] : Math.min(lowerMedian(all), lowerMedian(reference));
+    }
+
+    /**
+     * The outbound links and, while these are fewer than {@code meshTarget}, the oldest inbound links that were the
+     * first to deliver the latest vote of a validator.
+     *
+     * <p>Rationale: in a small network a peer may have a single outbound link, which says little about the others.
+     * There every validator has a link of its own, and an attacker would have to be faster than most of these.
+     */
+    private List<GossipLink> referenceLinks() {
+        List<GossipLink> reference = select(GossipLink::isOutbound);
+        for (GossipLink gossipLink : links.values()) {
+            if (reference.size() < limits.meshTarget()
+                    && !gossipLink.isOutbound()
+                    && voteSources.containsValue(gossipLink.link())) {
+                reference.add(gossipLink);
+            }
+        }
+        return reference;
+    }
+
+    /** Notes that this link was the first to deliver a correctly signed vote of a validator. */
+    void noteVoteSource(PublicKey validator, LinkId link) {
+        voteSources.put(validator, link);
     }
 
     private static long lowerMedian(long[] ascending) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Direction;
@@ -18,7 +19,10 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.message.Message;
 
 /** Transactions that wait for the window of a link. */
@@ -43,13 +47,13 @@ final class GossipQueueTest {
         gossip.publish(PAYMENTS, NOW, out);
     }
 
-    /** What this link receives while it answers all pings, and no other link does. */
-    private List<Transaction> receivedBy(LinkId link) {
+    /** What these links receive while they answer all pings, and no other link does. */
+    private List<Transaction> receivedBy(LinkId... links) {
         List<Transaction> received = new ArrayList<>();
         for (List<Action> actions = out.drain(); !actions.isEmpty(); actions = out.drain()) {
             for (Action action : actions) {
-                if (action instanceof Action.Send send && send.link().equals(link)) {
-                    receive(link, send.message(), received);
+                if (action instanceof Action.Send send && List.of(links).contains(send.link())) {
+                    receive(send.link(), send.message(), received);
                 }
             }
         }
@@ -60,8 +64,8 @@ final class GossipQueueTest {
         if (message instanceof Message.Transactions batch) {
             received.addAll(batch.transactions());
         } else if (message instanceof Message.Ping ping) {
-            gossip.heardPong(
-                    link, new Message.Pong(ping.nonce()), 0, id -> Optional.ofNullable(waiting.get(id)), NOW, out);
+            gossip.heardPong(link, new Message.Pong(ping.nonce()), 0, NOW);
+            gossip.sendQueued(link, id -> Optional.ofNullable(waiting.get(id)), NOW, out);
         }
     }
 
@@ -96,11 +100,67 @@ final class GossipQueueTest {
 
     @Test
     void aMajorityOfSlowInboundLinksIsNoBacklog() {
-        publishTo(FAST, new LinkId(Direction.INBOUND, 1), new LinkId(Direction.INBOUND, 2));
+        publishTo(FAST, inbound(1), inbound(2));
 
         receivedBy(FAST);
 
         assertThat(gossip.unsentBytes()).isZero();
+    }
+
+    @Test
+    void slowInboundLinksAreABacklogWhileTheyAreFirstToDeliverVotes() {
+        publishTo(FAST, inbound(1), inbound(2));
+        receivedBy(FAST);
+
+        deliverVote(inbound(1), "first");
+        deliverVote(inbound(2), "second");
+        assertThat(gossip.unsentBytes()).isPositive();
+
+        deliverVote(FAST, "second");
+        assertThat(gossip.unsentBytes()).isZero();
+    }
+
+    @Test
+    void withEnoughOutboundLinksNoInboundOnesMakeABacklog() {
+        int enough = Limits.standard().gossip().meshTarget();
+        List<LinkId> outbound = IntStream.range(0, enough)
+                .mapToObj(number -> new LinkId(Direction.OUTBOUND, number))
+                .toList();
+        List<LinkId> inbound = IntStream.range(0, 2 * enough)
+                .mapToObj(GossipQueueTest::inbound)
+                .toList();
+        publishTo(Stream.concat(outbound.stream(), inbound.stream()).toArray(LinkId[]::new));
+        receivedBy(outbound.toArray(LinkId[]::new));
+
+        inbound.forEach(link -> deliverVote(link, link.toString()));
+
+        assertThat(inbound).allMatch(gossip::isBusy);
+        assertThat(gossip.unsentBytes()).isZero();
+    }
+
+    private static LinkId inbound(int number) {
+        return new LinkId(Direction.INBOUND, number);
+    }
+
+    private void deliverVote(LinkId from, String validator) {
+        Checkpoint source = new Checkpoint(Slot.of(1), Hash.ZERO);
+        Checkpoint target = new Checkpoint(Slot.of(2), Hash.ZERO);
+        Vote.Content content = new Vote.Content(BlockFixture.SPEC.id(), 1, source, target);
+        gossip.relay(from, List.of(content.sign(BlockFixture.key(validator))));
+    }
+
+    @Test
+    void aFullQueueDropsItsOldestTransaction() {
+        GossipLink link = new GossipLink(SLOW);
+        link.queue(PAYMENTS.get(0));
+
+        for (int i = 0; i < GossipLink.QUEUED_MAX; i++) {
+            link.queue(PAYMENTS.get(1));
+        }
+
+        assertThat(link.queuedBytes())
+                .isEqualTo((long) GossipLink.QUEUED_MAX * PAYMENTS.get(1).sizeBytes());
+        assertThat(link.nextQueued()).contains(PAYMENTS.get(1).id());
     }
 
     @Test

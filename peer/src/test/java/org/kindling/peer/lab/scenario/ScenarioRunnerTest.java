@@ -50,6 +50,7 @@ final class ScenarioRunnerTest {
                         "stand-ins-serve",
                         "validators-decide",
                         "validators-overloaded",
+                        "validators-on-slow-links",
                         "validators-gone-for-a-minute",
                         "validators-gone-for-an-hour",
                         "validators-gone-for-a-day",

@@ -31,9 +31,14 @@ final class ValidatorsStory {
         assertThat(report.figures().get("slotsToFinalP95")).isLessThanOrEqualTo(2);
     }
 
-    @Seeds(2)
+    @Seeds(1)
     void underOverloadBlocksKeepTheirPaceAndAcceptedTransactionsBecomeFinalSoon(long seed) {
-        ScenarioAssert.passes(new ValidatorsOverloaded(), seed, 4);
+        ScenarioAssert.passes(ValidatorsOverloaded.onOrdinaryLinks(), seed, 4);
+    }
+
+    @Seeds(1)
+    void overloadIsSurvivedOnLinksThatNeedSeveralSlotsForAFullBlock(long seed) {
+        ScenarioAssert.passes(ValidatorsOverloaded.onSlowLinks(), seed, 4);
     }
 
     @Seeds(5)

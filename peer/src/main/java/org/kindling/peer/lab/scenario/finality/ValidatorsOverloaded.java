@@ -15,7 +15,6 @@ import org.kindling.protocol.ledger.Voting;
 
 /** Bandwidth is the scarce resource, because computations take no virtual time in proportion to their size. */
 public final class ValidatorsOverloaded extends Scenario {
-    private static final long UPLINK_BYTES_PER_SECOND = 500_000;
     private static final Payload RECORD = new Payload.Inscription(Bytes.wrap(new byte[8 * 1024]));
     /** Between two submissions to one peer. */
     private static final Duration PAUSE = Duration.ofMillis(25);
@@ -24,17 +23,30 @@ public final class ValidatorsOverloaded extends Scenario {
     private static final double PACE_MIN = 0.9;
     private static final double SLOTS_TO_FINAL_MAX = 6;
 
-    public ValidatorsOverloaded() {
-        super(
+    private final long uplinkBytesPerSecond;
+
+    private ValidatorsOverloaded(String name, long uplinkBytesPerSecond, String sentence) {
+        super(name, 4, sentence, Voting.Stall.WAIT);
+        this.uplinkBytesPerSecond = uplinkBytesPerSecond;
+    }
+
+    public static ValidatorsOverloaded onOrdinaryLinks() {
+        return new ValidatorsOverloaded(
                 "validators-overloaded",
-                4,
-                "Clients submit far more than the links can carry; the excess must be refused, blocks must keep their pace, and accepted transactions must become final soon.",
-                Voting.Stall.WAIT);
+                500_000,
+                "Clients submit far more than the links can carry; the excess must be refused, blocks must keep their pace, and accepted transactions must become final soon.");
+    }
+
+    public static ValidatorsOverloaded onSlowLinks() {
+        return new ValidatorsOverloaded(
+                "validators-on-slow-links",
+                125_000,
+                "Clients overload uplinks of 1 Mbit/s, on which a full block takes three slots; blocks must keep their pace, and accepted transactions must become final soon.");
     }
 
     @Override
     public NetworkConditions networkConditions() {
-        return NetworkConditions.fair().withBandwidth(UPLINK_BYTES_PER_SECOND);
+        return NetworkConditions.fair().withBandwidth(uplinkBytesPerSecond);
     }
 
     @Override
@@ -57,6 +69,7 @@ public final class ValidatorsOverloaded extends Scenario {
         run.paymentLoad().stop();
         simulation.runUntil(() -> submissions.waiting() == 0, Slots.of(1), Slots.of(SLOTS));
         report(run, submissions);
+        run.expectAgreement();
     }
 
     private static void report(ScenarioRun run, SubmissionDelays submissions) {

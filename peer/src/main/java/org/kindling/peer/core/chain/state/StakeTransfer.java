@@ -132,6 +132,9 @@ public final class StakeTransfer {
      */
     public Optional<Fault> fault(Function<Address, Account> accounts, Transaction transaction, Height height) {
         Payload payload = transaction.body().payload();
+        if (isPayment(payload)) {
+            return Optional.empty();
+        }
         if (areAppointed) {
             return payload.fold(WITH_APPOINTED_VALIDATORS);
         }
@@ -225,7 +228,15 @@ public final class StakeTransfer {
 
     /** Applies a transaction without faults whose cost is already debited. */
     void apply(StateChanges accounts, Changes changes, Transaction transaction, Height height) {
-        transaction.body().payload().fold(new Application(accounts, changes, transaction.sender(), height));
+        Payload payload = transaction.body().payload();
+        if (!isPayment(payload)) {
+            payload.fold(new Application(accounts, changes, transaction.sender(), height));
+        }
+    }
+
+    /** Rationale: most transactions are payments, and each visitor would be a new object for every one of them. */
+    private static boolean isPayment(Payload payload) {
+        return payload instanceof Payload.Transfer;
     }
 
     /** The effect of each payload on stakes. */

@@ -5,6 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Fact;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,37 +41,62 @@ final class AdaptiveHeap {
 
     private static final long INTERVAL_MILLIS = 1_000;
 
+    /** By then a block and its votes are handled. */
+    private static final long COLLECT_AFTER_MILLIS = 300;
+
+    private final Vertx vertx;
     private final LoadPhases phases = new LoadPhases();
+    private final AtomicBoolean isCollectionPlanned = new AtomicBoolean();
+    /** Created under load, because its classes take memory. */
+    private @Nullable EarlyCollection earlyCollection;
+
     private volatile FreePercent free = IDLE;
 
     /** Free share of the old generation after a full collection. */
     private record FreePercent(int min, int max) {}
 
-    private AdaptiveHeap() {}
+    private AdaptiveHeap(Vertx vertx) {
+        this.vertx = vertx;
+    }
 
     /** Runs until Vert.x is closed; does nothing unless the launcher has enabled it. */
     static AdaptiveHeap start(Vertx vertx) {
-        AdaptiveHeap heap = new AdaptiveHeap();
+        AdaptiveHeap heap = new AdaptiveHeap(vertx);
         if (Boolean.getBoolean(ENABLED)) {
-            vertx.setPeriodic(INTERVAL_MILLIS, timer -> heap.endSecond(vertx));
+            vertx.setPeriodic(INTERVAL_MILLIS, timer -> heap.endSecond());
         }
         return heap;
     }
 
-    private void endSecond(Vertx vertx) {
+    private void endSecond() {
         long heapBytes = Runtime.getRuntime().totalMemory();
         boolean hasGrown = free.equals(GROWING) && heapBytes > GROWING_BYTES_MAX;
         Optional<LoadPhases.Phase> next =
                 phases.endSecond(heapBytes).or(() -> hasGrown ? Optional.of(LoadPhases.Phase.BUSY) : Optional.empty());
-        next.ifPresent(phase -> vertx.executeBlocking(Executors.callable(() -> enter(phase)))
-                .onFailure(failure -> LOG.debug("this JVM cannot resize its heap", failure)));
+        next.ifPresent(phase -> inBackground(() -> enter(phase)));
+    }
+
+    private void inBackground(Runnable task) {
+        vertx.executeBlocking(Executors.callable(task))
+                .onFailure(failure -> LOG.debug("this JVM cannot adapt its heap", failure));
     }
 
     /** Receives the facts of the peer. */
     void count(Fact fact) {
         if (fact instanceof Fact.TipChanged tip) {
             phases.applied(tip.transactions());
+            if (!free.equals(IDLE) && isCollectionPlanned.compareAndSet(false, true)) {
+                vertx.setTimer(COLLECT_AFTER_MILLIS, timer -> inBackground(this::collectEarly));
+            }
         }
+    }
+
+    private synchronized void collectEarly() {
+        isCollectionPlanned.set(false);
+        if (earlyCollection == null) {
+            earlyCollection = new EarlyCollection();
+        }
+        earlyCollection.run();
     }
 
     private synchronized void enter(LoadPhases.Phase phase) {

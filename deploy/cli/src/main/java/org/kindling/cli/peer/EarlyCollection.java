@@ -27,17 +27,19 @@ final class EarlyCollection {
 
     /** Blocks during the collection, if there is one. */
     void run() {
-        eden.map(MemoryPoolMXBean::getUsage).ifPresent(usage -> fill(bytesToFill(usage)));
+        eden.ifPresent(EarlyCollection::fillIfNearlyFull);
     }
 
-    /** More than is free, if too little is; otherwise 0. */
-    private static long bytesToFill(MemoryUsage eden) {
-        long free = eden.getCommitted() - eden.getUsed();
-        return free < Math.min(FREE_BYTES_MIN, eden.getCommitted() / SHARE) ? free + CHUNK_BYTES : 0;
+    private static boolean isNearlyFull(MemoryUsage eden) {
+        return eden.getCommitted() - eden.getUsed() < Math.min(FREE_BYTES_MIN, eden.getCommitted() / SHARE);
     }
 
-    private static void fill(long bytes) {
-        for (long filled = 0; filled < bytes; filled += CHUNK_BYTES) {
+    /** Fills a nearly full pool until its usage falls; the buffer of this thread counts as used, but has room. */
+    @SuppressWarnings("ReachabilityFenceUsage") // the fence only keeps a compiler from removing the allocation
+    private static void fillIfNearlyFull(MemoryPoolMXBean eden) {
+        MemoryUsage before = eden.getUsage();
+        long bytesMax = isNearlyFull(before) ? before.getCommitted() : 0;
+        for (long bytes = 0; bytes < bytesMax && eden.getUsage().getUsed() >= before.getUsed(); bytes += CHUNK_BYTES) {
             Reference.reachabilityFence(new byte[CHUNK_BYTES]);
         }
     }

@@ -38,6 +38,7 @@ final class EarlyCollectionIT {
     static final class Child {
         private Child() {}
 
+        @SuppressWarnings("ReachabilityFenceUsage") // the fence only keeps a compiler from removing the allocation
         public static void main(String[] arguments) {
             EarlyCollection early = new EarlyCollection();
             MemoryPoolMXBean eden = ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -25,7 +25,7 @@ final class EarlyCollection {
             .filter(pool -> pool.getName().equals("Eden Space"))
             .findFirst();
 
-    /** Blocks during the collection, if there is one. */
+    /** Returns only after the collection, if there is one. */
     void run() {
         eden.ifPresent(EarlyCollection::fillIfNearlyFull);
     }

@@ -38,6 +38,29 @@ public interface PeerView {
     /** What the ledger says about this key, in a network with members. */
     MemberKey memberKey(PublicKey key);
 
+    /** What this peer knows about the machine behind this key. Other implementations know nothing. */
+    default Presence presence(PublicKey key) {
+        return new Presence(
+                key,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Presence.Contact.NOT_LINKED,
+                false,
+                0,
+                Optional.empty());
+    }
+
+    /**
+     * What it would do to give this key this role, in a network with members. Other implementations object to nothing.
+     *
+     * @param role empty to remove a member or withdraw an invitation
+     */
+    default Forecast forecast(PublicKey key, Optional<MemberRole> role) {
+        MemberKey known = memberKey(key);
+        return new Forecast(known.role(), known.changes(), false, List.of(), List.of(), false, Optional.empty());
+    }
+
     /** The current signed record of this peer. */
     PeerRecord self();
 

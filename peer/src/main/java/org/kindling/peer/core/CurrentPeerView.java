@@ -7,13 +7,16 @@ import java.util.function.LongSupplier;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.ConsensusKind;
 import org.kindling.peer.boundary.DropReason;
+import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.sync.Sync;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -30,6 +33,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.message.ChainTip;
 
 /** The {@link PeerView} of a running peer. */
@@ -43,6 +47,7 @@ final class CurrentPeerView implements PeerView {
     private final LongSupplier now;
     private final VoteParticipation participation;
     private final ValidatorExits exits;
+    private final MemberForecasts forecasts;
 
     /** @param now time of the latest step, Unix milliseconds */
     CurrentPeerView(PeerComponents components, Handlers handlers, ValidatorExits exits, LongSupplier now) {
@@ -55,6 +60,7 @@ final class CurrentPeerView implements PeerView {
                 components.chain,
                 components.finality.book(),
                 components.setup.spec().voting().checkpointSlots());
+        this.forecasts = new MemberForecasts(components, handlers, participation);
     }
 
     @Override
@@ -182,6 +188,16 @@ final class CurrentPeerView implements PeerView {
         boolean isWithdrawn = Members.isWithdrawn(this::account, key);
         return new MemberKey(
                 status.role(), status.sequence(), isWithdrawn ? 0 : Members.uses(this::account, key), isWithdrawn);
+    }
+
+    @Override
+    public Presence presence(PublicKey key) {
+        return forecasts.presence(key, now.getAsLong());
+    }
+
+    @Override
+    public Forecast forecast(PublicKey key, Optional<MemberRole> role) {
+        return forecasts.forecast(key, role, now.getAsLong());
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.kindling.peer.boundary.RecoveredState;
 record Handlers(
         LinkLifecycle linkLifecycle,
         MemberHandler members,
+        CarrierHandler carriers,
         RecordHandler records,
         ReceiptHandler receipts,
         TransactionHandler transactions,
@@ -17,13 +18,15 @@ record Handlers(
     static Handlers of(PeerComponents components, RecoveredState recovered, long nowMillis) {
         RecordHandler records = new RecordHandler(components);
         MemberHandler members = new MemberHandler(components);
-        LinkLifecycle linkLifecycle = new LinkLifecycle(components, members, records);
+        CarrierHandler carriers = new CarrierHandler(components, new MemberLedger(components), nowMillis);
+        LinkLifecycle linkLifecycle = new LinkLifecycle(components, members, carriers, records);
         OwnVotes ownVotes = new OwnVotes(components, recovered, nowMillis);
         CertificateHandler certificates = new CertificateHandler(components);
         VoteHandler votes = new VoteHandler(components, ownVotes, certificates);
         return new Handlers(
                 linkLifecycle,
                 members,
+                carriers,
                 records,
                 new ReceiptHandler(components, records),
                 new TransactionHandler(components, nowMillis),

@@ -28,6 +28,7 @@ final class LinkLifecycle {
 
     private final PeerComponents components;
     private final MemberHandler members;
+    private final CarrierHandler carriers;
     private final RecordHandler records;
     /**
      * Links that connected before the own record was on disk, each with the Hello received meanwhile, if any.
@@ -37,7 +38,8 @@ final class LinkLifecycle {
      */
     private final Map<LinkId, Optional<Message.Hello>> delayedHellos = new LinkedHashMap<>();
 
-    LinkLifecycle(PeerComponents components, MemberHandler members, RecordHandler records) {
+    LinkLifecycle(PeerComponents components, MemberHandler members, CarrierHandler carriers, RecordHandler records) {
+        this.carriers = carriers;
         this.components = components;
         this.members = members;
         this.records = records;
@@ -213,6 +215,7 @@ final class LinkLifecycle {
             return;
         }
         components.localAddress.settled(session);
+        carriers.settled(link);
         components.gossip.settled(link, components.mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, components.out);
         components.finality.sendState(link, nowMillis, components.out);
         components.sync.settled(link, session.tip(), nowMillis, components.out);
@@ -284,6 +287,7 @@ final class LinkLifecycle {
     private void release(LinkId link, LinkEnd end, long nowMillis) {
         delayedHellos.remove(link);
         members.lost(link);
+        carriers.lost(link);
         components.gossip.lost(link);
         components.compactBlocks.lost(link);
         components.sync.lost(link);

@@ -187,6 +187,11 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     }
 
     @Override
+    public Optional<Fault> carries(Message.Carries carries) {
+        return handlers.carriers().heard(link, carries, nowMillis);
+    }
+
+    @Override
     public Optional<Fault> unknown(Message.Unknown unknown) {
         return Optional.of(Fault.UNKNOWN_MESSAGE);
     }

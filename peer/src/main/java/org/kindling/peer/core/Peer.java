@@ -109,6 +109,7 @@ public final class Peer implements Actor {
         }
         handlers.transactions().wake(nowMillis);
         handlers.members().wake(nowMillis, handlers.transactions());
+        handlers.carriers().wake(nowMillis);
         if (components.finality.wake(nowMillis, !components.isStorageBroken, components.out)) {
             handlers.certificates().announce();
         }

@@ -76,7 +76,7 @@ final class VoteParticipation {
         return share(weight, voters);
     }
 
-    private boolean hasVotedLately(PublicKey validator, Slot now) {
+    boolean hasVotedLately(PublicKey validator, Slot now) {
         long since = now.value() - LATEST_CHECKPOINTS * checkpointSlots;
         return book.latestOf(validator)
                 .filter(vote -> vote.target().slot().value() > since)

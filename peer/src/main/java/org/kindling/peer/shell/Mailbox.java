@@ -184,7 +184,7 @@ final class Mailbox {
         return switch (MessageKind.of(message)) {
             case HEADERS, COMPACT_BLOCK, FULL_BLOCK, GET_BLOCK_TRANSACTIONS, BLOCK_TRANSACTIONS, VOTES, FINAL -> true;
             case PING, PONG -> true;
-            case HELLO, KNOCK, GOODBYE, GET_SPEC, SPEC, GET_PEERS, PEERS, RECEIPT, UNKNOWN -> false;
+            case HELLO, KNOCK, CARRIES, GOODBYE, GET_SPEC, SPEC, GET_PEERS, PEERS, RECEIPT, UNKNOWN -> false;
             case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, GRAFT, PRUNE, GET_HEADERS, GET_BLOCKS, NOT_FOUND -> false;
         };
     }
@@ -192,8 +192,20 @@ final class Mailbox {
     private static boolean isGossip(Message message) {
         return switch (MessageKind.of(message)) {
             case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, COMPACT_BLOCK, PEERS, UNKNOWN -> true;
-            case HELLO, KNOCK, GOODBYE, PING, PONG, GET_SPEC, SPEC, GET_PEERS, RECEIPT, GRAFT, PRUNE, VOTES, FINAL ->
-                false;
+            case HELLO,
+                    KNOCK,
+                    CARRIES,
+                    GOODBYE,
+                    PING,
+                    PONG,
+                    GET_SPEC,
+                    SPEC,
+                    GET_PEERS,
+                    RECEIPT,
+                    GRAFT,
+                    PRUNE,
+                    VOTES,
+                    FINAL -> false;
             case GET_HEADERS, HEADERS, GET_BLOCKS, FULL_BLOCK, NOT_FOUND -> false;
             case GET_BLOCK_TRANSACTIONS, BLOCK_TRANSACTIONS -> false;
         };

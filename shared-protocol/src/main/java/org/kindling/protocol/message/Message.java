@@ -16,6 +16,7 @@ import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
+import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.membership.NetworkSecret;
 
 /** A message between two peers. Every list has a size limit; a longer list is refused by the decoder. */
@@ -86,6 +87,19 @@ public sealed interface Message {
         @Override
         public <R> R fold(MessageCases<R> cases) {
             return cases.knock(this);
+        }
+    }
+
+    /**
+     * In a network with members: which peer carries a validator key. A peer sends its own statement after Hello, and
+     * passes on those of validators.
+     *
+     * @param isSynced whether the sender is that peer, has all blocks and could vote
+     */
+    record Carries(Carrier carrier, boolean isSynced) implements Message {
+        @Override
+        public <R> R fold(MessageCases<R> cases) {
+            return cases.carries(this);
         }
     }
 

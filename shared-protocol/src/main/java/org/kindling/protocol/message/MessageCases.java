@@ -64,5 +64,10 @@ public interface MessageCases<R> {
         throw new UnsupportedOperationException("a message of a private network");
     }
 
+    /** Only networks with members have it. Programs written for earlier versions get it as an unknown kind. */
+    default R carries(Message.Carries carries) {
+        return unknown(new Message.Unknown(/* kind= */ 27, carries.carrier().encoded()));
+    }
+
     R unknown(Message.Unknown unknown);
 }

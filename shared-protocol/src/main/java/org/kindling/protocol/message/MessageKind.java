@@ -34,7 +34,8 @@ public enum MessageKind {
     FULL_BLOCK,
     NOT_FOUND,
     KNOCK,
-    UNKNOWN;
+    UNKNOWN,
+    CARRIES;
 
     private static final MessageCases<MessageKind> CASES = new MessageCases<>() {
         @Override
@@ -165,6 +166,11 @@ public enum MessageKind {
         @Override
         public MessageKind knock(Message.Knock knock) {
             return KNOCK;
+        }
+
+        @Override
+        public MessageKind carries(Message.Carries carries) {
+            return CARRIES;
         }
 
         @Override

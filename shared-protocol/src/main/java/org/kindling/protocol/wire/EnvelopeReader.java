@@ -22,6 +22,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
+import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.schema.BlockHeaderMessage;
@@ -84,6 +85,10 @@ final class EnvelopeReader {
             case FINAL ->
                 new Message.Final(CertificateCodec.certificate(in.getFinal().getCertificate()));
             case KNOCK -> new Message.Knock(CanonicalForm.bytes(in.getKnock().getSealed()));
+            case CARRIES ->
+                new Message.Carries(
+                        Carrier.decode(CanonicalForm.bytes(in.getCarries().getCarrier())),
+                        in.getCarries().getSynced());
             case KIND_NOT_SET -> throw new MalformedException(Fault.UNREADABLE, "a message without a kind");
         };
     }

@@ -20,6 +20,7 @@ import org.kindling.protocol.message.Message;
 import org.kindling.protocol.message.MessageCases;
 import org.kindling.protocol.schema.BlockHeaderMessage;
 import org.kindling.protocol.schema.BlockTransactionsMessage;
+import org.kindling.protocol.schema.CarriesMessage;
 import org.kindling.protocol.schema.ChainTipMessage;
 import org.kindling.protocol.schema.CompactBlockMessage;
 import org.kindling.protocol.schema.EnvelopeMessage;
@@ -206,6 +207,13 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
     @Override
     public EnvelopeMessage.Builder knock(Message.Knock knock) {
         return out.setKnock(KnockMessage.newBuilder().setSealed(bytes(knock.proof())));
+    }
+
+    @Override
+    public EnvelopeMessage.Builder carries(Message.Carries carries) {
+        return out.setCarries(CarriesMessage.newBuilder()
+                .setCarrier(bytes(carries.carrier().encoded()))
+                .setSynced(carries.isSynced()));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.ledger.BlockVotes;
+import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.membership.NetworkSecret;
 import org.kindling.protocol.message.Message;
 
@@ -43,6 +44,11 @@ final class SampleMessages {
                 "knock",
                 new Message.Knock(new NetworkSecret(Samples.hash(20).bytes())
                         .proof(Samples.key(1).publicKey(), Samples.key(2).publicKey(), Optional.empty())));
+        all.put(
+                "carries",
+                new Message.Carries(
+                        Carrier.of(Samples.spec().id(), Samples.key(1).publicKey(), Samples.key(2), Samples.NOW_MILLIS),
+                        true));
     }
 
     private static void discovery(Map<String, Message> all) {

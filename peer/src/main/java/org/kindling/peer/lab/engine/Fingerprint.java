@@ -497,6 +497,12 @@ final class Fingerprint
     }
 
     @Override
+    public Fingerprint carries(Message.Carries carries) {
+        return kind(carries.isSynced() ? 28 : 29)
+                .prefix(carries.carrier().signature().bytes());
+    }
+
+    @Override
     public Fingerprint unknown(Message.Unknown unknown) {
         return kind(23).number(unknown.kind()).number(unknown.content().size());
     }

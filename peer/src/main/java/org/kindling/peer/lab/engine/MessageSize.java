@@ -5,6 +5,7 @@ import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.message.MessageCases;
 
@@ -174,6 +175,11 @@ final class MessageSize implements MessageCases<Integer> {
     @Override
     public Integer knock(Message.Knock knock) {
         return knock.proof().size();
+    }
+
+    @Override
+    public Integer carries(Message.Carries carries) {
+        return Carrier.SIZE;
     }
 
     @Override

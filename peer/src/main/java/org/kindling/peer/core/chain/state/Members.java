@@ -48,7 +48,7 @@ public final class Members {
             return role.isEmpty() && sequence > 0;
         }
 
-        boolean is(MemberRole other) {
+        public boolean is(MemberRole other) {
             return role.filter(other::equals).isPresent();
         }
     }
@@ -67,7 +67,8 @@ public final class Members {
         return uses(accounts, invitation) == WITHDRAWN;
     }
 
-    static long admins(Function<Address, Account> accounts) {
+    /** The number of administrators. */
+    public static long admins(Function<Address, Account> accounts) {
         return accounts.apply(ADMINS).nonce();
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Fault;
@@ -247,6 +248,15 @@ public final class BranchFinality {
     public boolean mayPropose(PublicKey validator) {
         return validatorRecords.byStake().contains(validator)
                 || pending.stream().anyMatch(change -> change.validator().equals(validator) && change.stake() > 0);
+    }
+
+    /** The validators that have a stake after all pending changes, in ascending order. */
+    public List<PublicKey> successors() {
+        return Stream.concat(proposers().keys().stream(), pending.stream().map(Change::validator))
+                .filter(validator -> stakeOf(validator) > 0)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /**

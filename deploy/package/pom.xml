@@ -93,6 +93,7 @@
                 </java>
                 <java jar="${kindling.home}/kindling.jar" fork="true" failonerror="true">
                   <arg value="man-pages"/>
+                  <arg value="--overwrite"/>
                   <arg file="${kindling.home}/share/man/man1"/>
                 </java>
               </target>

@@ -3,14 +3,13 @@ package org.kindling.cli;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.kindling.cli.node.Await;
+import org.kindling.peer.shell.disk.Draft;
 
 /** Creates files that must not exist yet. A file is either complete and on disk, or it does not exist. */
 public final class NewFile {
@@ -22,9 +21,16 @@ public final class NewFile {
 
     private NewFile() {}
 
+    /** Writes files to a directory. */
+    public interface Content {
+        void writeTo(Path folder) throws IOException;
+    }
+
     public static void requireAbsent(Path file) {
-        if (Files.exists(file)) {
-            throw alreadyExists(file, null);
+        if (Draft.isTaken(file)) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + file + "' already exists and was not changed; choose another name or directory");
         }
     }
 
@@ -34,27 +40,26 @@ public final class NewFile {
      * @param permissions as {@code ls} prints them
      */
     public static void write(Path file, byte[] content, String permissions) {
-        Path folder = file.toAbsolutePath().normalize().getParent();
-        if (folder != null) {
-            createFolder(folder, file);
-        }
-        try {
-            fill(file, content, permissions);
-            if (folder != null) {
-                sync(folder);
-            }
-        } catch (FileAlreadyExistsException e) {
-            throw alreadyExists(file, e);
+        requireAbsent(file);
+        try (Draft draft = Draft.beside(file)) {
+            fill(draft.of(file), content, permissions);
+            draft.publish();
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + Await.reason(e), e);
+            throw failure(file, e);
         }
     }
 
-    private static void createFolder(Path folder, Path file) {
-        try {
-            Files.createDirectories(folder);
+    /**
+     * Adds files that belong together to a directory, which is created if it is missing: all of them, or none.
+     *
+     * @param last name of the file that appears last, and so shows after a power cut that all others exist
+     */
+    public static void writeAll(Path folder, String last, Content content) {
+        try (Draft draft = Draft.in(folder)) {
+            content.writeTo(draft.folder());
+            draft.publish(Comparator.comparing(file -> file.endsWith(last)));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + Await.reason(e), e);
+            throw failure(folder, e);
         }
     }
 
@@ -63,29 +68,18 @@ public final class NewFile {
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)))) {
-            try {
-                ByteBuffer rest = ByteBuffer.wrap(content);
-                while (rest.hasRemaining()) {
-                    channel.write(rest);
-                }
-                channel.force(true);
-            } catch (IOException e) {
-                Files.delete(file);
-                throw e;
+            ByteBuffer rest = ByteBuffer.wrap(content);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
             }
-        }
-    }
-
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
-    private static CommandFailed alreadyExists(Path file, @Nullable Exception cause) {
-        return new CommandFailed(
-                ExitCode.REFUSED,
-                "'" + file + "' already exists and was not changed; choose another name or directory",
-                cause);
+    private static CommandFailed failure(Path target, IOException cause) {
+        return cause instanceof Draft.NameTaken
+                ? new CommandFailed(ExitCode.REFUSED, String.valueOf(cause.getMessage()), cause)
+                : new CommandFailed(
+                        ExitCode.FAILED, "'" + target + "' cannot be written: " + Await.reason(cause), cause);
     }
 }

@@ -190,12 +190,13 @@ final class UpCommand implements Runnable {
         }
         String name = last.toString().replaceAll("[^a-zA-Z0-9-]", "-");
         String cut = name.substring(0, Math.min(32, name.length()));
-        NetworkSpec fresh = consensus.isStake() ? onStake(cut) : onWork(cut);
-        NetworkFiles.write(data, fresh);
-        for (int i = 0; i < DEV_ACCOUNTS; i++) {
-            WalletFile.create(data.resolve("dev-" + (i + 1) + ".wallet"), NetworkFiles.devKey(cut, i));
-        }
-        return fresh;
+        NewFile.writeAll(data, NetworkFiles.SPEC_FILE, folder -> {
+            NetworkFiles.write(folder, consensus.isStake() ? onStake(cut, folder) : onWork(cut));
+            for (int i = 0; i < DEV_ACCOUNTS; i++) {
+                WalletFile.create(folder.resolve("dev-" + (i + 1) + ".wallet"), NetworkFiles.devKey(cut, i));
+            }
+        });
+        return NetworkFiles.read(data);
     }
 
     /** Warns if too few peers were started for blocks to become final. */
@@ -209,9 +210,9 @@ final class UpCommand implements Runnable {
         }
     }
 
-    private NetworkSpec onStake(String name) {
+    private NetworkSpec onStake(String name, Path keyFolder) {
         List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, VALIDATORS_MAX));
-        StakeNetwork.writeKeys(data, validators);
+        StakeNetwork.writeKeys(keyFolder, validators);
         return StakeNetwork.development(name, validators, slot.millis(peers, INTERVAL_MILLIS), DEV_ACCOUNTS);
     }
 

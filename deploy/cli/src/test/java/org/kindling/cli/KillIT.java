@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.network.NetworkFiles;
-import org.kindling.cli.node.Folders;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -197,7 +196,12 @@ final class KillIT {
         Path index = folder.resolve("me").resolve("index");
         assertThat(index).isDirectory();
         if (round % 3 == 1) {
-            Folders.delete(index);
+            assertThat(new ProcessBuilder("rm", "-r", index.toString())
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue())
+                    .isZero();
         } else if (round % 3 == 2) {
             for (Path file : files(index)) {
                 byte[] noise = new byte[(int) Math.min(Files.size(file), 64 * 1024)];

@@ -52,6 +52,7 @@ final class LauncherIT {
         program(
                 "jdk/bin/java",
                 "[ \"$1\" != -XshowSettings:properties ] || { echo \"    java.home = ${0%/bin/java}\"; exit; }",
+                "case $* in *' completion') echo '# kindling Bash Completion'; exit; esac",
                 "echo \"" + RUNNING + "$*\"",
                 "cat");
         program("jdk/bin/javac", "echo javac 17.0.1");
@@ -152,6 +153,30 @@ final class LauncherIT {
         stop(start(Map.of(), install, "--prefix", prefix, "--uninstall"));
         try (Stream<Path> left = Files.walk(Path.of(prefix))) {
             assertThat(left.filter(file -> !Files.isDirectory(file))).isEmpty();
+        }
+    }
+
+    @Test
+    void installingAndRemovingLeaveOtherFilesAlone() throws Exception {
+        Path prefix = temporary.resolve("programs");
+        String install = root.resolve("deploy/install").toString();
+        List<Path> others = Stream.of(
+                        "bin/kindling.new",
+                        "lib/kindling/notes",
+                        "lib/kindling/app-of-mine/notes",
+                        "share/man/man1/kindling-club.1")
+                .map(prefix::resolve)
+                .toList();
+        for (Path other : others) {
+            Files.createDirectories(other.getParent());
+            Files.writeString(other, "mine");
+        }
+
+        stop(start(Map.of(), install, "--prefix", prefix.toString()));
+        stop(start(Map.of(), install, "--prefix", prefix.toString(), "--uninstall"));
+
+        try (Stream<Path> left = Files.walk(prefix)) {
+            assertThat(left.filter(file -> !Files.isDirectory(file))).containsExactlyInAnyOrderElementsOf(others);
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.peer.shell.disk.PrivateFiles;
+import org.kindling.peer.shell.disk.Draft;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Slot;
@@ -35,8 +35,9 @@ public record SignerRecord(String network, String node, String folder, Optional<
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        List<String> lines =
-                Files.readString(file, StandardCharsets.UTF_8).lines().toList();
+        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         List<String> fields =
                 lines.isEmpty() ? List.of() : List.of(lines.get(0).strip().split(" ", FIELDS));
         if (fields.size() < FIELDS) {
@@ -54,14 +55,28 @@ public record SignerRecord(String network, String node, String folder, Optional<
         return Optional.of(new LastSigned(Slot.of(Long.parseLong(slots[0])), Slot.of(Long.parseLong(slots[1])), false));
     }
 
-    /** Replaces the file, if its directory is writable. */
+    /**
+     * Replaces the file, if its directory is writable.
+     *
+     * @throws IOException also if the file is something else than a record
+     */
     void write(Path file) throws IOException {
         if (Files.isWritable(file.toAbsolutePath().getParent())) {
+            if (Draft.isTaken(file) && !isRecord(file)) {
+                throw new IOException("it is not a record of signatures and was not changed; move it away");
+            }
             String slots = signed.map(last -> last.source() + " " + last.target() + "\n")
                     .orElse("");
             String text = network + " " + node + " " + folder + "\n" + slots;
-            PrivateFiles.rewrite(file, text.getBytes(StandardCharsets.UTF_8));
+            Draft.rewrite(file, text.getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    private static boolean isRecord(Path file) throws IOException {
+        return Files.size(file) == 0
+                || read(file)
+                        .filter(record -> (record.network + record.node).matches("[0-9a-f]+"))
+                        .isPresent();
     }
 
     /** Whether the key has signed more in this network than the data directory of a peer knows. */

@@ -32,6 +32,7 @@ final class SignerRecorder {
     private final PeerView peer;
     private final long timer;
     private @Nullable LastSigned recorded;
+    private volatile boolean isFailing;
     private Future<Void> writing = Future.succeededFuture();
 
     private SignerRecorder(Facilities facilities, Path file, Path folder, PeerView peer) {
@@ -69,7 +70,12 @@ final class SignerRecorder {
     private void write(SignerRecord record) {
         try {
             record.write(file);
+            isFailing = false;
         } catch (IOException e) {
+            if (isFailing) {
+                return;
+            }
+            isFailing = true;
             LOG.warn(
                     "cannot write {} ({}); without it a restored data directory may not be noticed",
                     file,

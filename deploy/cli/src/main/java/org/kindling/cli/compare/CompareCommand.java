@@ -17,6 +17,7 @@ import org.kindling.cli.ShutdownSignal;
 import org.kindling.cli.node.Folders;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
+import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.option.SeedRange;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.lab.compare.Comparison;
@@ -103,6 +104,9 @@ public final class CompareCommand implements Runnable {
         }
     }
 
+    @Mixin
+    private OverwriteOption overwrite;
+
     @Override
     public void run() {
         int most = isCalibrating ? PROCESSES_MAX : PEERS_MAX;
@@ -116,7 +120,7 @@ public final class CompareCommand implements Runnable {
             calibrate(failures, range);
             return;
         }
-        ReportFiles.requireWritable(out);
+        ReportFiles.requireWritable(out, overwrite);
         PngDrawing.prepare();
         AtomicBoolean isStopped = new AtomicBoolean();
         ShutdownSignal.prepare(() -> isStopped.set(true));
@@ -131,7 +135,7 @@ public final class CompareCommand implements Runnable {
         Summary summary = new Summary(results);
         String command = "kindling compare " + ShellWord.of(plan) + " --peers " + peers + " --seeds " + range;
         String setup = peers + " members, " + summary.seeds() + " seeds (" + range + "), " + version();
-        List<Path> files = new ReportFiles(failures, summary, setup, command).write(out);
+        List<Path> files = new ReportFiles(failures, summary, setup, command).write(out, overwrite);
         print(failures, summary, files);
     }
 

@@ -1,20 +1,19 @@
 package org.kindling.cli.compare;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.Csv;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.option.OverwriteOption;
 import org.kindling.peer.lab.compare.FailurePlan;
+import org.kindling.peer.shell.disk.Draft;
 
 /** Writes the report of a comparison: an HTML page that contains everything, and parts of it for papers and slides. */
 final class ReportFiles {
@@ -24,6 +23,13 @@ final class ReportFiles {
             + "font-variant-numeric:tabular-nums}th,td{text-align:left;padding:.4rem .8rem .4rem 0;"
             + "border-top:1px solid #ddd3c4;font-weight:400}thead th{border:0;font-weight:700}"
             + "code{font-family:ui-monospace,monospace}";
+
+    private static final String HTML = "report.html";
+    private static final String SVG = "timeline.svg";
+    private static final String CSV = "runs.csv";
+    private static final String LATEX = "table.tex";
+    private static final String PNG = "timeline.png";
+    private static final List<String> NAMES = List.of(HTML, SVG, CSV, LATEX, PNG);
 
     private final FailurePlan plan;
     private final Summary summary;
@@ -42,10 +48,10 @@ final class ReportFiles {
     }
 
     /** Creates the directory. Rationale: a comparison takes minutes, and must not fail at its end. */
-    static void requireWritable(Path folder) {
+    static void requireWritable(Path folder, OverwriteOption overwrite) {
+        NAMES.stream().map(folder::resolve).forEach(overwrite::requireWritable);
         try {
-            Files.createDirectories(folder);
-            Files.delete(Files.createTempFile(folder, "test", ""));
+            Draft.in(folder).close();
         } catch (IOException e) {
             throw notWritable(folder, e);
         }
@@ -57,34 +63,37 @@ final class ReportFiles {
     }
 
     /**
-     * Writes all files; those of an earlier comparison are replaced.
+     * Writes all files.
      *
      * @return what was written; the PNG is left out if this machine has no font
      */
-    List<Path> write(Path folder) {
-        List<Path> written = new ArrayList<>();
-        try {
-            written.add(replace(folder.resolve("report.html"), html().getBytes(UTF_8)));
-            written.add(replace(folder.resolve("timeline.svg"), svg().getBytes(UTF_8)));
-            written.add(replace(folder.resolve("runs.csv"), csv().getBytes(UTF_8)));
-            written.add(replace(folder.resolve("table.tex"), latex().getBytes(UTF_8)));
-            Path png = folder.resolve("timeline.png");
-            Files.deleteIfExists(png);
-            try {
-                written.add(replace(png, png()));
-            } catch (InternalError | RuntimeException noFont) {
-                return written;
+    List<Path> write(Path folder, OverwriteOption overwrite) {
+        try (Draft draft = Draft.in(folder)) {
+            Files.writeString(draft.folder().resolve(HTML), html());
+            Files.writeString(draft.folder().resolve(SVG), svg());
+            Files.writeString(draft.folder().resolve(CSV), csv());
+            Files.writeString(draft.folder().resolve(LATEX), latex());
+            boolean hasPng = writePng(draft.folder().resolve(PNG));
+            overwrite.publish(draft);
+            if (!hasPng) {
+                overwrite.deleteOutdated(folder.resolve(PNG));
             }
-            return written;
+            return NAMES.stream()
+                    .filter(name -> hasPng || !name.equals(PNG))
+                    .map(folder::resolve)
+                    .toList();
         } catch (IOException e) {
             throw notWritable(folder, e);
         }
     }
 
-    private static Path replace(Path file, byte[] content) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".next");
-        Files.write(next, content);
-        return Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    private boolean writePng(Path file) throws IOException {
+        try {
+            Files.write(file, png());
+            return true;
+        } catch (InternalError | RuntimeException noFont) {
+            return false;
+        }
     }
 
     private String svg() {

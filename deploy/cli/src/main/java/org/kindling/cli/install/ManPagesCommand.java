@@ -6,8 +6,11 @@ import java.nio.file.Path;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.option.OverwriteOption;
+import org.kindling.peer.shell.disk.Draft;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -27,23 +30,27 @@ public final class ManPagesCommand implements Runnable {
     @Parameters(paramLabel = "DIR", description = "Directory for the pages.")
     private Path folder;
 
+    @Mixin
+    private OverwriteOption overwrite;
+
     @Override
     public void run() {
         CommandLine root = spec.root().commandLine();
-        try {
-            Files.createDirectories(folder);
-            write(root, String.join(" ", root.getCommandSpec().version()));
+        try (Draft draft = Draft.in(folder)) {
+            write(root, String.join(" ", root.getCommandSpec().version()), draft);
+            overwrite.publish(draft);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "cannot write to '" + folder + "': " + Await.reason(e), e);
         }
     }
 
-    private void write(CommandLine command, String version) throws IOException {
+    private void write(CommandLine command, String version, Draft draft) throws IOException {
         Path page = folder.resolve(ManPage.name(command.getCommandSpec()) + ".1");
-        Files.writeString(page, ManPage.of(command, version));
+        overwrite.requireWritable(page);
+        Files.writeString(draft.of(page), ManPage.of(command, version));
         for (CommandLine subcommand : command.getSubcommands().values()) {
             if (!subcommand.getCommandSpec().usageMessage().hidden()) {
-                write(subcommand, version);
+                write(subcommand, version, draft);
             }
         }
     }

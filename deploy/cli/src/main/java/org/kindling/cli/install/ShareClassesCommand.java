@@ -13,7 +13,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.ClassArchives;
-import org.kindling.cli.node.Folders;
+import org.kindling.peer.shell.disk.ScratchFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -60,15 +60,12 @@ public final class ShareClassesCommand implements Runnable {
         }
         try {
             // Not in the system's temporary directory, so that the archives can be moved.
-            Path folder = Files.createTempDirectory(home, "training-");
-            try {
-                Training training = new Training(Path.of(property(LAUNCHER)), folder);
+            try (ScratchFolder folder = ScratchFolder.in(home, "training")) {
+                Training training = new Training(Path.of(property(LAUNCHER)), folder.path());
                 Training.Lists lists = training.run();
                 create(training, "tracker", List.of(lists.tracker()), archives.tracker());
                 create(training, "peer", lists.peers(), archives.peer());
                 create(training, "status", lists.all(), archives.otherCommands());
-            } finally {
-                Folders.delete(folder);
             }
         } catch (IOException e) {
             throw new CommandFailed(

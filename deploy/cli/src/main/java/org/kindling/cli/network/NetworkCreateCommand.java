@@ -7,9 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
@@ -146,7 +144,8 @@ final class NetworkCreateCommand implements Runnable {
         keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
         NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
         NetworkSpec network = profile.applyTo(open, keys.admins());
-        write(network, keys);
+        NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
+        NewFile.writeAll(out, NetworkFiles.SPEC_FILE, folder -> write(network, keys, folder));
         Optional<Capsule> invitation = invite.create(network, founder);
         print(network, keys, invitation.map(Capsule::text));
         invitation.flatMap(capsule -> Invitation.warning(capsule.text())).ifPresent(printer::message);
@@ -178,33 +177,26 @@ final class NetworkCreateCommand implements Runnable {
         return new NetworkSpec.Allocation(Address.of(owner.publicKey()), Amount.of(units));
     }
 
-    /**
-     * Writes the keys before the spec. Rationale: a spec that names an owner without a key could never be corrected.
-     */
-    private void write(NetworkSpec network, Keys keys) {
-        Map<Path, KeyPair> wallets = new LinkedHashMap<>();
-        wallets.put(out.resolve(FOUNDER_FILE), keys.founder());
-        for (int i = 0; i < keys.validators().size(); i++) {
-            wallets.put(StakeNetwork.keyFile(out, i + 1), keys.validators().get(i));
-        }
+    private void write(NetworkSpec network, Keys keys, Path folder) {
+        WalletFile.create(folder.resolve(FOUNDER_FILE), keys.founder());
+        StakeNetwork.writeKeys(folder, keys.validators());
         for (int i = 0; i < keys.operators().size(); i++) {
-            wallets.put(StakeNetwork.operatorFile(out, i + 1), keys.operators().get(i));
+            WalletFile.create(
+                    StakeNetwork.operatorFile(folder, i + 1), keys.operators().get(i));
         }
         for (int i = 1; i < keys.admins().size(); i++) {
-            wallets.put(ProfileOption.keyFile(out, i + 1), keys.admins().get(i));
+            WalletFile.create(
+                    ProfileOption.keyFile(folder, i + 1), keys.admins().get(i));
         }
-        NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
-        wallets.keySet().forEach(NewFile::requireAbsent);
-        wallets.forEach(WalletFile::create);
         if (profile.hasMembers()) {
             String invitation =
                     profile.foundersInvitation(network, keys.founder()).text() + "\n";
             NewFile.write(
-                    out.resolve(NetworkFiles.FOUNDERS_FILE),
+                    folder.resolve(NetworkFiles.FOUNDERS_FILE),
                     invitation.getBytes(StandardCharsets.US_ASCII),
                     NewFile.PRIVATE);
         }
-        NetworkFiles.write(out, network);
+        NetworkFiles.write(folder, network);
     }
 
     private void print(NetworkSpec network, Keys keys, Optional<String> invitation) {

@@ -2,11 +2,11 @@ package org.kindling.cli.node;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.kindling.peer.shell.disk.ScratchFolder;
 
 /** Started processes and temporary directories, which must not outlive this process. */
 public final class Leftovers {
@@ -21,7 +21,6 @@ public final class Leftovers {
         """;
 
     private static final Set<Process> PROCESSES = ConcurrentHashMap.newKeySet();
-    private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
 
     private Leftovers() {}
 
@@ -43,18 +42,10 @@ public final class Leftovers {
         return process;
     }
 
-    static void add(Path folder) {
-        FOLDERS.add(folder);
-    }
-
-    static void forget(Path folder) {
-        FOLDERS.remove(folder);
-    }
-
     /** Ends and deletes all that is left; called when the process ends. */
     public static void remove() {
         PROCESSES.forEach(Process::destroyForcibly);
         PROCESSES.forEach(process -> process.onExit().join());
-        FOLDERS.forEach(Folders::delete);
+        ScratchFolder.closeAll();
     }
 }

@@ -14,9 +14,11 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.QrText;
 import org.kindling.cli.network.ZoneFile;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.boundary.Seed;
+import org.kindling.peer.shell.disk.Draft;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.IdentityReader;
 import picocli.CommandLine.Command;
@@ -58,11 +60,15 @@ public final class CapsuleCommand implements Runnable {
     @Option(names = "--qr", description = "Also print the capsule as a QR code.")
     private boolean isQr;
 
+    @Mixin
+    private OverwriteOption overwrite;
+
     @Override
     public void run() {
         if (isQr && printer.isJson()) {
             throw new CommandFailed(ExitCode.USAGE, "--qr and --json cannot be combined; leave one of them out");
         }
+        requireOpenNetwork();
         if (zone != null) {
             printZone(printer, zone);
             return;
@@ -72,7 +78,6 @@ public final class CapsuleCommand implements Runnable {
             printer.message(
                     "wrote " + file + "; to join with it:  kindling peer --join " + ShellWord.of(file) + " --data DIR");
         }
-        requireOpenNetwork();
         String capsule =
                 peer.ask(client -> client.read("/v1/capsule")).path("capsule").asText();
         Invitation.warning(capsule).ifPresent(printer::message);
@@ -127,13 +132,11 @@ public final class CapsuleCommand implements Runnable {
     }
 
     private void write(Path target) {
+        overwrite.requireWritable(target);
         byte[] content = peer.ask(client -> client.readBytes("/v1/capsule/file"));
-        Path folder = target.toAbsolutePath().normalize().getParent();
-        try {
-            if (folder != null) {
-                Files.createDirectories(folder);
-            }
-            Files.write(target, content);
+        try (Draft draft = Draft.beside(target)) {
+            Files.write(draft.of(target), content);
+            overwrite.publish(draft);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + target + "' cannot be written: " + Await.reason(e), e);
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.PrivateFiles;
+import org.kindling.peer.shell.disk.Draft;
 import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.bittorrent.InfoHash;
@@ -59,7 +59,7 @@ final class ServedFile {
         StringBuilder text = new StringBuilder(choice.isOpen() ? OPEN : WHITELIST).append('\n');
         choice.listed().forEach(network -> text.append(network.hex()).append('\n'));
         choice.torrents().forEach(torrent -> text.append(torrent).append('\n'));
-        PrivateFiles.rewrite(file, text.toString().getBytes(US_ASCII));
+        Draft.rewrite(file, text.toString().getBytes(US_ASCII));
     }
 
     private static Choice choice(List<String> lines) {

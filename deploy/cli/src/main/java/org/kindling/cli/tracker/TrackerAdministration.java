@@ -20,6 +20,7 @@ import org.kindling.cli.option.Count;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.peer.PeerFolderProbe;
 import org.kindling.peer.shell.disk.BearerToken;
+import org.kindling.peer.shell.disk.Draft;
 import org.kindling.peer.shell.disk.FolderLock;
 import org.kindling.peer.shell.disk.PrivateFiles;
 import org.kindling.tracker.Tracker;
@@ -65,6 +66,9 @@ public final class TrackerAdministration implements AutoCloseable {
         static LockedFolder of(Path folder) throws IOException {
             if (!Files.isDirectory(folder)) {
                 PrivateFiles.createFolder(folder);
+            }
+            if (!Files.exists(folder.resolve(TOKEN_FILE))) {
+                FolderLock.requireNoOtherFile(folder);
             }
             FolderLock lock = FolderLock.take(folder, "tracker", () -> Files.deleteIfExists(folder.resolve(URL_FILE)));
             try {
@@ -151,7 +155,7 @@ public final class TrackerAdministration implements AutoCloseable {
                     served,
                     this::store);
             String url = Await.result(tracker.administer(options), "the admin API did not start");
-            PrivateFiles.rewrite(folder.resolve(URL_FILE), (url + "\n").getBytes(US_ASCII));
+            Draft.rewrite(folder.resolve(URL_FILE), (url + "\n").getBytes(US_ASCII));
             return Optional.of(new Opened(url, tokenFile));
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + folder + "' cannot be used: " + Await.reason(e), e);

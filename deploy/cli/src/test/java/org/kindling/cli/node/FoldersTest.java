@@ -23,7 +23,10 @@ final class FoldersTest {
         assertThat(killed).doesNotExist();
         assertThat(peer).as("the data directory of a peer").exists();
         assertThat(first).as("a directory in use").exists();
-        for (Path left : new Path[] {first, second, peer}) {
+        Folders.delete(peer);
+        Files.delete(peer.resolve("lock"));
+        Files.delete(peer);
+        for (Path left : new Path[] {first, second}) {
             Folders.delete(left);
             assertThat(left).doesNotExist();
         }

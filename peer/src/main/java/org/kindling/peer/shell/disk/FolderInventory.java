@@ -31,6 +31,24 @@ record FolderInventory(Path folder) {
                 .toList();
     }
 
+    /** Rejects a directory that no peer has used, if a peer would change or delete something in it. */
+    void requireNoOtherFiles() throws IOException {
+        if (has(KEY) || !tracesOfPeer().isEmpty()) {
+            return;
+        }
+        FolderLock.requireNoOtherFile(folder);
+        if (has(FolderLock.NAME) || has(OWN)) {
+            return;
+        }
+        for (String name : List.of(SNAPSHOTS, "frozen", "index")) {
+            if (has(name)) {
+                throw new IOException(
+                        folder.resolve(name)
+                                + " was not created by a peer, which needs this name; move it away, or choose another data directory");
+            }
+        }
+    }
+
     /** Reports each part of the ledger that is missing while others exist; must run before any is created. */
     void reportMissing(Consumer<DiskReport> reports) throws IOException {
         List<String> existing = new ArrayList<>(tracesOfPeer());

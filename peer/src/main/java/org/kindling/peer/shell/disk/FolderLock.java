@@ -20,7 +20,8 @@ import java.util.Set;
  * between, no other process can take the directory, and none yet trusts the files that the previous owner left in it.
  */
 public final class FolderLock implements Closeable {
-    private static final String NAME = "lock";
+    static final String NAME = "lock";
+    private static final int PID_DIGITS_MAX = 10;
     private static final long REST = Long.MAX_VALUE - 1;
 
     /**
@@ -75,6 +76,22 @@ public final class FolderLock implements Closeable {
             throw e;
         }
         return taken.get();
+    }
+
+    /** Rejects a directory in which the name of the lock is taken by a file that is none, and that would be emptied. */
+    public static void requireNoOtherFile(Path folder) throws IOException {
+        Path file = folder.resolve(NAME);
+        synchronized (HELD_HERE) {
+            if (!Files.isRegularFile(file)
+                    || HELD_HERE.contains(folder.toRealPath().resolve(NAME))) {
+                return;
+            }
+            if (Files.size(file) > PID_DIGITS_MAX
+                    || !Files.readString(file, StandardCharsets.ISO_8859_1).matches("[0-9\\x00]*")) {
+                throw new IOException(
+                        file + " is not a file of kindling; move it away, or choose another data directory");
+            }
+        }
     }
 
     private static Optional<FolderLock> claim(Path file) throws IOException {

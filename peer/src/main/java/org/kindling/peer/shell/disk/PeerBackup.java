@@ -36,7 +36,7 @@ public record PeerBackup(Path data) {
     /**
      * Copies everything, and syncs the copy.
      *
-     * @param target is created; if copying fails, it is removed again
+     * @param target must not exist, and exists only once the copy is complete
      * @param percent receives the progress
      * @return the size of the copy in bytes
      */
@@ -56,31 +56,30 @@ public record PeerBackup(Path data) {
         if (!Files.exists(data.resolve(FolderInventory.KEY))) {
             throw new IOException("'" + data + "' is no data directory of a peer");
         }
-        if (Files.exists(target)) {
+        if (Draft.isTaken(target)) {
             throw new IOException("'" + target + "' already exists; choose another name");
         }
         List<Path> files = files().stream().filter(isCopied).toList();
         long bytes = size(files);
-        Path parent = Files.createDirectories(parentOf(target));
-        long free = Files.getFileStore(parent).getUsableSpace();
-        if (free < bytes) {
-            throw new IOException("'" + parent + "' has " + (free >> 20) + " MiB free, and the copy needs "
-                    + (bytes >> 20) + "; choose another disk or make room");
-        }
-        Path unfinished = target.resolveSibling(target.getFileName() + ".new");
-        PrivateFiles.deleteFolder(unfinished);
-        try {
+        try (Draft draft = Draft.beside(target)) {
+            requireRoom(parentOf(target), bytes);
+            Path unfinished = draft.of(target);
             PrivateFiles.createFolder(unfinished);
             long copied = 0;
             for (Path file : files) {
                 copied += copy(file, unfinished.resolve(data.relativize(file)), copied, bytes, percent);
             }
             BackupMark.in(unfinished).write();
-            PrivateFiles.replace(unfinished, target);
+            draft.publish();
             return copied;
-        } catch (IOException e) {
-            PrivateFiles.deleteFolder(unfinished);
-            throw e;
+        }
+    }
+
+    private static void requireRoom(Path parent, long bytes) throws IOException {
+        long free = Files.getFileStore(parent).getUsableSpace();
+        if (free < bytes) {
+            throw new IOException("'" + parent + "' has " + (free >> 20) + " MiB free, and the copy needs "
+                    + (bytes >> 20) + "; choose another disk or make room");
         }
     }
 
@@ -120,7 +119,9 @@ public record PeerBackup(Path data) {
 
     /** A running peer replaces some files; one that is gone was replaced by another snapshot. */
     private static long copy(Path file, Path target, long before, long all, IntConsumer percent) throws IOException {
-        PrivateFiles.createFolder(parentOf(target));
+        if (!Files.isDirectory(parentOf(target))) {
+            PrivateFiles.createChild(parentOf(target));
+        }
         try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ);
                 FileChannel to = PrivateFiles.create(target)) {
             long size = from.size();

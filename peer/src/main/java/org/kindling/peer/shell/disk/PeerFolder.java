@@ -48,6 +48,7 @@ public final class PeerFolder implements Closeable {
      */
     public static PeerFolder open(Path folder, Consumer<DiskReport> reports) throws IOException {
         requireUsable(folder);
+        new FolderInventory(folder).requireNoOtherFiles();
         requireKnownFormats(folder);
         PrivateFiles.createFolder(folder);
         return new PeerFolder(folder, FolderLock.take(folder, "peer", () -> {}), reports);

@@ -13,11 +13,9 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Files that only their owner may read, and the steps that make changes survive a power cut.
@@ -46,6 +44,11 @@ public final class PrivateFiles {
         if (parent != null) {
             Files.createDirectories(parent);
         }
+        createChild(folder);
+    }
+
+    /** Creates a directory for its owner only, in one that must exist. */
+    static void createChild(Path folder) throws IOException {
         Files.createDirectory(folder, permissions("rwx------"));
     }
 
@@ -96,17 +99,6 @@ public final class PrivateFiles {
         }
     }
 
-    /** Deletes a directory with everything in it, if it exists. */
-    public static void deleteFolder(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> content = Files.walk(folder)) {
-                for (Path file : content.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
-    }
-
     /** Atomically and durably replaces a file with a finished one. */
     public static void replace(Path finished, Path target) throws IOException {
         Files.move(finished, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -138,28 +130,31 @@ public final class PrivateFiles {
         }
     }
 
-    /** Atomically and durably replaces the content of a file; only its owner may read it. */
-    public static void rewrite(Path file, byte[] content) throws IOException {
+    /**
+     * Atomically and durably replaces the content of a file in the data directory of a peer, where {@code NAME.new} is
+     * reserved for that; elsewhere see {@link Draft#rewrite}.
+     */
+    static void rewrite(Path file, byte[] content) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         write(fresh, content);
         replace(fresh, file);
     }
 
     /**
-     * As {@link #rewrite}, for an existing file whose owner must still be able to read it when another user, such as
-     * root, runs this.
+     * As {@link Draft#rewrite}, for an existing file whose owner must still be able to read it when another user, such
+     * as root, runs this.
      */
     public static void rewriteForOwner(Path file, byte[] content) throws IOException {
         Path target = file.toRealPath();
-        Path fresh = target.resolveSibling(target.getFileName() + ".new");
-        deletingOnFailure(fresh, () -> {
+        try (Draft draft = Draft.beside(target)) {
+            Path fresh = draft.of(target);
             write(fresh, content);
             UserPrincipal owner = Files.getOwner(target);
             if (!Files.getOwner(fresh).equals(owner)) {
                 Files.setOwner(fresh, owner);
             }
-        });
-        replace(fresh, target);
+            draft.overwrite();
+        }
     }
 
     /**

@@ -5,7 +5,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -16,6 +15,7 @@ import java.util.function.IntConsumer;
 import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.Peer;
+import org.kindling.peer.shell.disk.Draft;
 import org.kindling.peer.shell.disk.PeerBackup;
 import org.kindling.peer.shell.disk.PeerFolder;
 import org.kindling.peer.shell.disk.PrivateFiles;
@@ -43,50 +43,48 @@ public record NetworkExport(Path data, Path file) {
      * @param percent receives the progress
      */
     public NetworkFile.Summary run(IntConsumer percent) throws IOException {
-        if (Files.exists(file)) {
+        if (Draft.isTaken(file)) {
             throw new IOException("'" + file + "' already exists; choose another name");
         }
-        Path copy = file.resolveSibling(file.getFileName() + ".ledger");
-        PrivateFiles.deleteFolder(copy);
-        try {
+        try (Draft draft = Draft.beside(file)) {
+            Path copy = draft.workspace();
             new PeerBackup(data).copyLedgerTo(copy);
             try (PeerFolder folder = PeerFolder.open(copy, report -> {})) {
                 NetworkSpec spec = folder.networkSpec().orElseThrow(() -> new IOException(folder.whyNoNetwork()));
                 try (Store store = folder.store(spec, Runnable::run)) {
-                    return write(spec, store, percent);
+                    NetworkFile.Summary summary = write(spec, store, draft.of(file), percent);
+                    draft.publish();
+                    return summary;
                 }
             }
-        } finally {
-            PrivateFiles.deleteFolder(copy);
         }
     }
 
-    private NetworkFile.Summary write(NetworkSpec spec, Store store, IntConsumer percent) throws IOException {
+    private NetworkFile.Summary write(NetworkSpec spec, Store store, Path unfinished, IntConsumer percent)
+            throws IOException {
         SecureRandom random = new SecureRandom();
         PeerSetup setup = PeerSetup.of(spec, KeyPair.generate(random), random).with(to -> to.archive = store.archive());
         PeerView peer = new Peer(setup, store.recoveredState(), Instant.now()).view();
         PeerView.Head head = peer.head();
-        Path unfinished = file.resolveSibling(file.getFileName() + ".new");
-        PrivateFiles.deletingOnFailure(unfinished, () -> {
-            try (FileChannel channel = PrivateFiles.create(unfinished)) {
-                BufferedOutputStream buffer =
-                        new BufferedOutputStream(Channels.newOutputStream(channel), NetworkFile.BUFFER_BYTES);
-                MessageDigest sha256 = NetworkFile.sha256();
-                DataOutputStream out = new DataOutputStream(new DigestOutputStream(buffer, sha256));
-                writeHeader(spec, head.height().value(), out);
-                for (long height = 1; height <= head.height().value(); height++) {
-                    byte[] block = LedgerCodec.encode(block(height, store, peer));
-                    out.writeInt(block.length);
-                    out.write(block);
-                    NetworkFile.report(height, head.height().value(), percent);
-                }
-                out.flush();
-                buffer.write(sha256.digest());
-                buffer.flush();
-                channel.force(true);
+
+        try (FileChannel channel = PrivateFiles.create(unfinished)) {
+            BufferedOutputStream buffer =
+                    new BufferedOutputStream(Channels.newOutputStream(channel), NetworkFile.BUFFER_BYTES);
+            MessageDigest sha256 = NetworkFile.sha256();
+            DataOutputStream out = new DataOutputStream(new DigestOutputStream(buffer, sha256));
+            writeHeader(spec, head.height().value(), out);
+            for (long height = 1; height <= head.height().value(); height++) {
+                byte[] block = LedgerCodec.encode(block(height, store, peer));
+                out.writeInt(block.length);
+                out.write(block);
+                NetworkFile.report(height, head.height().value(), percent);
             }
-            PrivateFiles.replace(unfinished, file);
-        });
+            out.flush();
+            buffer.write(sha256.digest());
+            buffer.flush();
+            channel.force(true);
+        }
+
         return new NetworkFile.Summary(spec, head.height().value(), head.block());
     }
 

@@ -18,9 +18,9 @@ import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.peer.boundary.LastFinal;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.core.chain.ImportedChain;
+import org.kindling.peer.shell.disk.Draft;
 import org.kindling.peer.shell.disk.NewerFormat;
 import org.kindling.peer.shell.disk.PeerFolder;
-import org.kindling.peer.shell.disk.PrivateFiles;
 import org.kindling.peer.shell.disk.Store;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -53,18 +53,19 @@ public record NetworkImport(Path file, Path data) {
      * @throws NewerFormat if a later version wrote it
      */
     public NetworkFile.Summary run(IntConsumer percent) throws IOException {
-        if (Files.exists(data)) {
+        if (Draft.isTaken(data)) {
             throw new IOException("'" + data + "' already exists; choose another directory");
         }
-        Path unfinished = data.resolveSibling(data.getFileName() + ".new");
+
         try (BufferedInputStream buffer =
-                new BufferedInputStream(Files.newInputStream(file), NetworkFile.BUFFER_BYTES)) {
+                        new BufferedInputStream(Files.newInputStream(file), NetworkFile.BUFFER_BYTES);
+                Draft draft = Draft.beside(data)) {
             MessageDigest sha256 = NetworkFile.sha256();
             DataInputStream in = new DataInputStream(new DigestInputStream(buffer, sha256));
             NetworkSpec spec = readRules(in);
-            PrivateFiles.deleteFolder(unfinished);
+
             ImportedChain chain = new ImportedChain(spec);
-            try (PeerFolder folder = PeerFolder.open(unfinished, report -> {})) {
+            try (PeerFolder folder = PeerFolder.open(draft.of(data), report -> {})) {
                 SecureRandom random = new SecureRandom();
                 folder.nodeKey(random);
                 folder.apiToken(random);
@@ -76,13 +77,11 @@ public record NetworkImport(Path file, Path data) {
                     }
                 }
             }
-            PrivateFiles.replace(unfinished, data);
+            draft.publish();
             return new NetworkFile.Summary(
                     spec, chain.last().height().value(), chain.last().id());
         } catch (EOFException e) {
             throw invalid("is truncated; copy or export it again");
-        } finally {
-            PrivateFiles.deleteFolder(unfinished);
         }
     }
 

@@ -37,7 +37,8 @@ public final class Invariants {
                 new NoHonestPeerPenalised(isHonest),
                 new NoHonestTrackerSuspected(faultCounts),
                 new FinalStaysFinal(faultCounts),
-                new FinalSurvivesRestart());
+                new FinalSurvivesRestart(),
+                new NoBlocksForOutsiders(spec));
     }
 
     /** Finds the steps in which a peer changes its tip. */

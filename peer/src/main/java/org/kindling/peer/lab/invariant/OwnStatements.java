@@ -143,7 +143,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     }
 
     private boolean isOwn(Vote vote) {
-        return vote.validator().equals(plan.key().publicKey());
+        return vote.validator().equals(plan.validator().publicKey());
     }
 
     Optional<String> tooEarly(BlockHeader header) {

@@ -127,7 +127,7 @@ final class PersistBeforeSend implements Invariant {
         return message instanceof Message.FullBlock full ? full.block().transactions() : List.of();
     }
 
-    private static List<BlockHeader> headersIn(@Nullable Message message) {
+    static List<BlockHeader> headersIn(@Nullable Message message) {
         if (message instanceof Message.Headers headers) {
             return headers.headers();
         }

@@ -34,6 +34,11 @@ public record RunReport(
         return verdict.equals(OK);
     }
 
+    /** The same run with another verdict. */
+    public RunReport with(String other) {
+        return new RunReport(seed, fingerprint, other, virtualSeconds, steps, figures, faults);
+    }
+
     Map<String, Object> toTree() {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("seed", seed);

@@ -5,8 +5,10 @@ import java.util.function.IntFunction;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.lab.engine.NetworkConditions;
+import org.kindling.peer.lab.engine.PeerPlan;
 import org.kindling.peer.lab.scenario.measure.Slots;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Voting;
 
 /**
@@ -50,6 +52,31 @@ public abstract class Scenario {
 
     public final int peers() {
         return peers;
+    }
+
+    /** The instance that runs with this seed; a scenario whose steps are a plan draws it here. */
+    public Scenario drawn(long seed) {
+        return this;
+    }
+
+    /** Variants with a smaller plan, the smallest first. After a failure the runner seeks the smallest that fails. */
+    public List<Scenario> smaller() {
+        return List.of();
+    }
+
+    /** How many peers exist from the start, if this many are asked for. */
+    public int founders(int peers) {
+        return peers;
+    }
+
+    /** The rules of the network, given those that follow from {@link #consensusSetup}. */
+    public NetworkSpec spec(NetworkSpec usual) {
+        return usual;
+    }
+
+    /** The configuration of a founder, given the usual one. */
+    public PeerPlan founder(PeerPlan usual) {
+        return usual;
     }
 
     /** How many of this many peers are Byzantine; they come last. */

@@ -54,12 +54,14 @@ public final class ScenarioRun {
     private final List<Address> addresses = new ArrayList<>();
     private final Map<String, Double> figures = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     ScenarioRun(long seed, int peers, Scenario scenario) {
         simulation = new Simulation(seed, scenario.networkConditions());
         founders = peers;
         joinTimes = new JoinTimes(simulation, this::isHonest, peers);
-        participants = new Participants(simulation.random(), peers, scenario.consensusSetup(peers), scenario.limits());
+        participants = new Participants(
+                simulation.random(), peers, scenario.consensusSetup(peers), scenario.limits(), scenario::spec);
         untrustedPeers = new UntrustedPeers(simulation, participants, peers);
         tracker = simulation.addTracker(TRACKER);
         paymentLoad = new PaymentLoad(simulation, participants.spec());
@@ -71,7 +73,8 @@ public final class ScenarioRun {
         for (int i = 0; i < peers; i++) {
             addresses.add(Address.of(participants.owners().get(i).publicKey()));
             boolean isLiar = i >= peers - scenario.liars(peers);
-            LabPeer peer = simulation.add(plans.get(i), isLiar ? untrustedPeers.peerFactory(i) : Peer::new);
+            LabPeer peer =
+                    simulation.add(scenario.founder(plans.get(i)), isLiar ? untrustedPeers.peerFactory(i) : Peer::new);
             addresses.add(peer.plan().rewardTo());
             if (isLiar) {
                 untrustedPeers.add(peer);
@@ -186,6 +189,9 @@ public final class ScenarioRun {
     public LabPeer add(PeerPlan plan, PeerFactory peerFactory) {
         LabPeer peer = simulation.add(plan, peerFactory);
         addresses.add(plan.rewardTo());
+        if (participants.spec().membership().isOn()) {
+            addresses.add(Address.of(plan.key().publicKey()));
+        }
         return peer;
     }
 
@@ -331,6 +337,15 @@ public final class ScenarioRun {
         figures.put(figure, (double) count);
     }
 
+    /** Records an event, which a failure names with all others. */
+    public void note(String event) {
+        events.add(event);
+    }
+
+    public boolean hasFailed() {
+        return !failures.isEmpty();
+    }
+
     /** Records a failure if the condition does not hold. */
     public void expect(boolean condition, String failure) {
         if (!condition) {
@@ -367,10 +382,8 @@ public final class ScenarioRun {
     }
 
     RunReport report() {
-        return report(failures.isEmpty() ? RunReport.OK : String.join("; ", failures));
-    }
-
-    RunReport report(String verdict) {
+        String history = events.isEmpty() ? "" : "; after: " + String.join("; ", events);
+        String verdict = failures.isEmpty() ? RunReport.OK : String.join("; ", failures) + history;
         return new RunReport(
                 simulation.seed(),
                 simulation.fingerprint(),

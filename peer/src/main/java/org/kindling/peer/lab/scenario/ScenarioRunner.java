@@ -1,7 +1,9 @@
 package org.kindling.peer.lab.scenario;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -27,6 +29,7 @@ public final class ScenarioRunner {
     }
 
     private static final int LARGE_RUN_PEERS = 500;
+    private static final int SHRINKING_RUNS_MAX = 100;
 
     private ScenarioRunner() {}
 
@@ -88,17 +91,39 @@ public final class ScenarioRunner {
 
     /** Runs a scenario with one seed, on this thread. */
     static RunReport runOnce(Scenario scenario, long seed, int peers) {
-        ScenarioRun run = new ScenarioRun(seed, peers, scenario);
-        RunReport report;
+        Scenario drawn = scenario.drawn(seed);
+        RunReport report = attempt(drawn, seed, peers);
+        if (report.isOk()) {
+            return report;
+        }
+        String verdict = shrunk(drawn, seed, peers).orElse(report).verdict();
+        return report.with(verdict + "; replay: " + replay(scenario.name(), seed, peers));
+    }
+
+    private static RunReport attempt(Scenario scenario, long seed, int peers) {
+        ScenarioRun run = new ScenarioRun(seed, scenario.founders(peers), scenario);
         try {
             scenario.execute(run);
-            report = run.report();
+            return run.report();
         } catch (InvariantViolation e) {
-            report = run.report(e.description());
+            run.expect(false, e.description());
+            return run.report();
         }
-        return report.isOk()
-                ? report
-                : run.report(report.verdict() + "; replay: " + replay(scenario.name(), seed, peers));
+    }
+
+    /** The failure of the smallest variant that was found to fail, too (delta debugging, Zeller and Hildebrandt 2002). */
+    private static Optional<RunReport> shrunk(Scenario failed, long seed, int peers) {
+        Optional<RunReport> smallest = Optional.empty();
+        Iterator<Scenario> variants = failed.smaller().iterator();
+        for (int runs = 0; runs < SHRINKING_RUNS_MAX && variants.hasNext(); runs++) {
+            Scenario variant = variants.next();
+            RunReport report = attempt(variant, seed, peers);
+            if (!report.isOk()) {
+                smallest = Optional.of(report);
+                variants = variant.smaller().iterator();
+            }
+        }
+        return smallest;
     }
 
     /** The command that repeats this run. */

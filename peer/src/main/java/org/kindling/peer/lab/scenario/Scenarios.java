@@ -44,6 +44,7 @@ import org.kindling.peer.lab.scenario.finality.WorkWithoutVotes;
 import org.kindling.peer.lab.scenario.membership.FounderGone;
 import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
 import org.kindling.peer.lab.scenario.membership.MembersOnly;
+import org.kindling.peer.lab.scenario.membership.RandomAdministration;
 
 /** The catalogue of scenarios. */
 public final class Scenarios {
@@ -110,7 +111,8 @@ public final class Scenarios {
             new ClockAhead(),
             new MembersOnly(),
             new InvitationUsedTwice(),
-            new FounderGone());
+            new FounderGone(),
+            new RandomAdministration());
 
     private Scenarios() {}
 

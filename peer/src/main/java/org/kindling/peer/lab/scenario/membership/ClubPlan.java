@@ -1,5 +1,6 @@
 package org.kindling.peer.lab.scenario.membership;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -33,7 +34,19 @@ public record ClubPlan(MembershipRules.Access access, int validators, int admins
         return (admins + 1) / 2;
     }
 
-    ClubPlan with(List<ClubStep> other) {
-        return new ClubPlan(access, validators, admins, other);
+    /** Plans without some steps, the longest omission first; then one with a validator less. */
+    List<ClubPlan> smaller() {
+        List<ClubPlan> plans = new ArrayList<>();
+        for (int length = Integer.highestOneBit(steps.size()); length > 0; length /= 2) {
+            for (int end = steps.size(); end > 0; end -= length) {
+                List<ClubStep> rest = new ArrayList<>(steps);
+                rest.subList(Math.max(0, end - length), end).clear();
+                plans.add(new ClubPlan(access, validators, admins, rest));
+            }
+        }
+        if (validators > 1) {
+            plans.add(new ClubPlan(access, validators - 1, admins, steps));
+        }
+        return plans;
     }
 }

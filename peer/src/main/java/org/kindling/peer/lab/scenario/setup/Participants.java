@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.lab.engine.PeerPlan;
@@ -42,11 +43,19 @@ public final class Participants {
     private final double hashesPerSecond;
 
     public Participants(RandomStreams random, int peers, ConsensusSetup consensusSetup) {
-        this(random, peers, consensusSetup, Limits.standard());
+        this(random, peers, consensusSetup, Limits.standard(), UnaryOperator.identity());
     }
 
-    /** @param limits of all peers, apart from mining and snapshots */
-    public Participants(RandomStreams random, int peers, ConsensusSetup consensusSetup, Limits limits) {
+    /**
+     * @param limits of all peers, apart from mining and snapshots
+     * @param rules changes the network spec
+     */
+    public Participants(
+            RandomStreams random,
+            int peers,
+            ConsensusSetup consensusSetup,
+            Limits limits,
+            UnaryOperator<NetworkSpec> rules) {
         this.limits = limits;
         this.keys = random.stream("keys");
         SplittableRandom speeds = random.stream("mining speeds");
@@ -66,7 +75,7 @@ public final class Participants {
         NetworkSpec open = consensusSetup.hasVotes()
                 ? SimulatedSpec.withVotes(byWork, consensusSetup, validators, operators())
                 : byWork;
-        this.spec = consensusSetup.isPrivate() ? SimulatedSpec.privately(open, operators()) : open;
+        this.spec = rules.apply(consensusSetup.isPrivate() ? SimulatedSpec.privately(open, operators()) : open);
         this.invitation = consensusSetup.isPrivate()
                 ? Optional.of(invitation(spec, SimulatedSpec.key(random.stream("invitation")), owners.get(0)))
                 : Optional.empty();

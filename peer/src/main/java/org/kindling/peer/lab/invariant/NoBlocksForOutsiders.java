@@ -1,0 +1,96 @@
+package org.kindling.peer.lab.invariant;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.kindling.peer.boundary.Action;
+import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.PeerPlan;
+import org.kindling.peer.lab.engine.StepListener.ObservedStep;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.message.Message;
+
+/**
+ * INV-013: in a private network a peer sends blocks and headers only to peers that its ledger counts, or would admit
+ * with their credentials. The block that ends this may still be sent, but no descendant.
+ */
+final class NoBlocksForOutsiders implements Invariant {
+    private final MemberTransactions rules;
+    private final Map<PublicKey, PeerPlan> plans = new HashMap<>();
+    private final Map<LabPeer, Map<LinkId, PublicKey>> links = new HashMap<>();
+    private final Map<LabPeer, Height> heights = new HashMap<>();
+
+    NoBlocksForOutsiders(NetworkSpec spec) {
+        this.rules = new MemberTransactions(spec);
+    }
+
+    @Override
+    public String name() {
+        return "INV-013 outsiders get no blocks";
+    }
+
+    @Override
+    public void started(LabPeer peer) {
+        plans.put(peer.plan().key().publicKey(), peer.plan());
+    }
+
+    @Override
+    public Optional<String> afterStep(ObservedStep observedStep) {
+        LabPeer peer = observedStep.peer();
+        if (!peer.plan().spec().membership().isPrivate()) {
+            return Optional.empty();
+        }
+        Map<LinkId, PublicKey> keys = links.computeIfAbsent(peer, any -> new HashMap<>());
+        if (observedStep.event() instanceof Event.Connected connected) {
+            keys.put(connected.link(), connected.key());
+        }
+        Optional<PeerView> moved = Invariants.NewTips.in(observedStep);
+        Height permitted =
+                moved.isPresent() ? heights.getOrDefault(peer, Height.GENESIS).next() : Height.GENESIS;
+        moved.ifPresent(view -> heights.put(peer, view.head().height()));
+        for (Action action : observedStep.step().actions()) {
+            if (action instanceof Action.Send send) {
+                Height sent = highestIn(send.message());
+                PeerPlan to = plans.get(keys.get(send.link()));
+                if (sent.isAbove(permitted)
+                        && to != null
+                        && !isCounted(peer.view().orElseThrow(), to)) {
+                    return Optional.of("sends block " + sent + " to the outsider at " + to.endpoint());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Height highestIn(Message message) {
+        return PersistBeforeSend.headersIn(message).stream()
+                .map(BlockHeader::height)
+                .max(Comparator.naturalOrder())
+                .orElse(Height.GENESIS);
+    }
+
+    private boolean isCounted(PeerView ledger, PeerPlan peer) {
+        PublicKey node = peer.key().publicKey();
+        return ledger.memberKey(node).role().isPresent()
+                || ledger.presence(node).isValidator()
+                || ledger.presence(peer.validator().publicKey()).isValidator()
+                || peer.credential()
+                        .filter(held -> rules.joinFault(
+                                        ledger::account,
+                                        node,
+                                        held,
+                                        ledger.head().height().next())
+                                .isEmpty())
+                        .filter(held -> held.isTrulySigned(node, SignatureRule.best()))
+                        .isPresent();
+    }
+}

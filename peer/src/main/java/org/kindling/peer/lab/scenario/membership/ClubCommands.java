@@ -1,0 +1,205 @@
+package org.kindling.peer.lab.scenario.membership;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.Forecast;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.membership.Grant;
+import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
+
+/** Gives the commands of administrators and members, as the command line does: a decision only without objection. */
+final class ClubCommands {
+    private static final int MACHINES_MAX = 14;
+    private static final int RECORDS_MAX = 4;
+    /** More than a mempool takes of one sender. */
+    private static final int MANY_RECORDS = 200;
+
+    private static final int MANY_ONE_IN = 6;
+
+    private final Club club;
+    private final List<Invitation> invitations = new ArrayList<>();
+    private final Map<String, Long> outcomes = new TreeMap<>();
+    private Optional<Decision> previous = Optional.empty();
+
+    /** @param role empty for a removal */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private record Decision(PublicKey key, Optional<MemberRole> role) {}
+
+    ClubCommands(Club club) {
+        this.club = club;
+    }
+
+    /** How many decisions were signed, and how many met each objection. */
+    Map<String, Long> outcomes() {
+        return outcomes;
+    }
+
+    void give(ClubStep step) {
+        step.place(club.places()).ifPresent(place -> new Command(step, place).give());
+    }
+
+    /** One command at one peer. */
+    private final class Command {
+        private final ClubStep step;
+        private final LabPeer place;
+        private final PeerView view;
+
+        Command(ClubStep step, LabPeer place) {
+            this.step = step;
+            this.place = place;
+            this.view = Club.view(place);
+        }
+
+        void give() {
+            switch (step.kind()) {
+                case INVITE_MEMBER -> invite(MemberRole.MEMBER, 2).ifPresent(this::join);
+                case INVITE_VALIDATOR -> invite(MemberRole.VALIDATOR, 1).ifPresent(this::join);
+                case INVITE_ONLY -> invite(MemberRole.MEMBER, 1);
+                case JOIN -> step.target(invitations).ifPresent(this::join);
+                case WITHDRAW -> step.target(invitations).ifPresent(this::withdraw);
+                case REVOKE -> member(role -> true).ifPresent(key -> decide(key, Optional.empty()));
+                case REVOKE_MISTYPED -> revokeMistyped();
+                case PROMOTE -> change(role -> role != MemberRole.VALIDATOR, MemberRole.VALIDATOR);
+                case PROMOTE_ABSENT -> decide(club.newWallet().publicKey(), Optional.of(MemberRole.VALIDATOR));
+                case DEMOTE -> change(role -> role == MemberRole.VALIDATOR, MemberRole.MEMBER);
+                case MAKE_ADMIN -> change(role -> role != MemberRole.ADMIN, MemberRole.ADMIN);
+                case READMIT -> readmit();
+                case REPLACE_ADMIN -> replaceAdmin();
+                case REPEAT -> previous.ifPresent(decision -> decide(decision.key(), decision.role()));
+                case WRITE -> write(0);
+                case WRITE_WITH_GAP -> write(1);
+                case STRANGER, STOP, START, RESTART, LOSE_DISK, RESTORE_BACKUP, SET_CLOCK, SPLIT, HEAL ->
+                    throw new IllegalArgumentException(step.kind() + " is no command");
+            }
+        }
+
+        private Optional<MemberRole> role(KeyPair key) {
+            return view.memberKey(key.publicKey()).role();
+        }
+
+        private Optional<PublicKey> member(Predicate<MemberRole> hasRole) {
+            return step.target(club.machineKeys().stream()
+                            .filter(key -> role(key).filter(hasRole).isPresent())
+                            .toList())
+                    .map(KeyPair::publicKey);
+        }
+
+        /** As many administrators as must approve, the first of whom sends; which ones depends on the step. */
+        private List<KeyPair> approvers(boolean isCritical) {
+            List<KeyPair> admins = new ArrayList<>(admins());
+            Collections.rotate(admins, step.place());
+            return admins.subList(0, club.spec().membership().needed(isCritical));
+        }
+
+        private List<KeyPair> admins() {
+            return club.allKeys().stream()
+                    .filter(key -> role(key).equals(Optional.of(MemberRole.ADMIN)))
+                    .toList();
+        }
+
+        private Optional<Invitation> invite(MemberRole role, int uses) {
+            Invitation invitation =
+                    Club.invitation(club.spec(), club.newKey(), role, uses, approvers(role != MemberRole.MEMBER));
+            invitations.add(invitation);
+            return Optional.of(invitation);
+        }
+
+        private void join(Invitation invitation) {
+            if (club.machines().size() < MACHINES_MAX) {
+                LabPeer machine = club.start(place, key -> Optional.of(invitation.credentialOf(key)));
+                Grant.Content content = invitation.grant().content();
+                note(machine + " joins as " + content.role().word() + " with " + club.nameOf(content.invitation()));
+            }
+        }
+
+        /** The command knows that this key is an invitation, which the ledger does not before it is used. */
+        private void withdraw(Invitation invitation) {
+            decide(
+                    new Decision(invitation.grant().content().invitation(), Optional.empty()),
+                    Set.of(Forecast.Objection.UNKNOWN_KEY));
+        }
+
+        private void revokeMistyped() {
+            boolean isSigned = decide(club.newKey().publicKey(), Optional.empty());
+            club.run().expect(!isSigned, "the removal of an unknown key was signed");
+        }
+
+        private void change(Predicate<MemberRole> from, MemberRole to) {
+            member(from).ifPresent(key -> decide(key, Optional.of(to)));
+        }
+
+        private void readmit() {
+            step.target(club.machineKeys().stream()
+                            .filter(key -> role(key).isEmpty()
+                                    && view.memberKey(key.publicKey()).changes() > 0)
+                            .toList())
+                    .ifPresent(key -> decide(key.publicKey(), Optional.of(MemberRole.MEMBER)));
+        }
+
+        /** Both decisions wait at once, so the earlier administrators approve both. */
+        private void replaceAdmin() {
+            PublicKey leaving = step.target(admins()).orElseThrow().publicKey();
+            if (decide(club.newWallet().publicKey(), Optional.of(MemberRole.ADMIN))) {
+                club.simulation().run(Slots.of(step.isAtOnce() ? 0.5 : 2));
+                decide(leaving, Optional.empty());
+            }
+        }
+
+        private boolean decide(PublicKey key, Optional<MemberRole> role) {
+            return decide(new Decision(key, role), Set.of());
+        }
+
+        /** @return whether it was signed and submitted */
+        private boolean decide(Decision decision, Set<Forecast.Objection> ignored) {
+            previous = Optional.of(decision);
+            Forecast forecast = view.forecast(decision.key(), decision.role());
+            Optional<Forecast.Objection> objection = forecast.objection().filter(found -> !ignored.contains(found));
+            outcomes.merge(objection.map(Forecast.Objection::slug).orElse("signed"), 1L, Long::sum);
+            if (objection.isPresent()) {
+                return false;
+            }
+            boolean isCritical = Stream.of(forecast.before(), decision.role())
+                    .flatMap(Optional::stream)
+                    .anyMatch(role -> role != MemberRole.MEMBER);
+            List<KeyPair> approvers = approvers(isCritical);
+            MemberChange.Content content =
+                    new MemberChange.Content(club.spec().id(), decision.key(), decision.role(), forecast.sequence());
+            KeyPair sender = approvers.get(0);
+            Payload payload =
+                    new Payload.ChangeMember(new MemberChange(content, Club.approvals(approvers, content::sign)));
+            club.submissions().submit(place, sender, view.nextNonce(Address.of(sender.publicKey())), payload);
+            note(club.nameOf(decision.key())
+                    + decision.role().map(role -> " is made " + role.word()).orElse(" is removed"));
+            return true;
+        }
+
+        private void write(int gap) {
+            KeyPair sender = gap == 0 ? place.plan().key() : club.newKey();
+            long first = view.nextNonce(Address.of(sender.publicKey())) + gap;
+            int records = step.target() % MANY_ONE_IN == 0 ? MANY_RECORDS : 1 + step.target() % RECORDS_MAX;
+            for (int i = 0; i < records; i++) {
+                club.submissions().submitRecord(place, sender, first + i);
+            }
+            note(records + " records from nonce " + first + " are written");
+        }
+
+        private void note(String event) {
+            club.run().note(event + " at " + place + (step.isAtOnce() ? ", and at once" : ""));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package org.kindling.peer.lab.scenario.membership;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.kindling.peer.boundary.Forecast;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.scenario.measure.Contradictions;
+import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MemberRole;
+
+/** What must come true in a club while all its machines run and can reach each other. */
+final class ClubPromises {
+    /** Longer than the longest pause between two dials, and then a sync and the wait of a restored validator. */
+    private static final Duration SETTLED_MAX = Duration.ofMinutes(5);
+
+    private static final int FRESH_SLOTS = 4;
+
+    private final Club club;
+    private final Simulation simulation;
+    private final MemberTransactions rules;
+    private final Contradictions contradictions = new Contradictions();
+
+    ClubPromises(Club club) {
+        this.club = club;
+        this.simulation = club.simulation();
+        this.rules = new MemberTransactions(club.spec());
+        simulation.addListener(contradictions);
+    }
+
+    /** Waits until all promises hold at once. */
+    void expectAll() {
+        Instant since = simulation.now().minus(Slots.of(FRESH_SLOTS));
+        expect(() -> stall(since).or(this::firstBroken));
+    }
+
+    /** Waits until a block that is made from now on is final; this needs only enough machines. */
+    void expectFinality() {
+        Instant since = simulation.now();
+        expect(() -> stall(since));
+    }
+
+    private void expect(Supplier<Optional<String>> fault) {
+        simulation.runUntil(() -> fault.get().isEmpty(), Slots.of(1), SETTLED_MAX);
+        fault.get().ifPresent(broken -> club.run().expect(false, broken));
+    }
+
+    /** Whether blocks become final, and enough machines run for that to last when the pending changes take effect. */
+    boolean isFinalising() {
+        if (simulation.living().isEmpty()
+                || stall(simulation.now().minus(Slots.of(FRESH_SLOTS))).isPresent()) {
+            return false;
+        }
+        PeerView ledger = ledger();
+        List<LabPeer> appointed = club.machines().stream()
+                .filter(machine ->
+                        ledger.memberKey(validatorOf(machine)).role().equals(Optional.of(MemberRole.VALIDATOR)))
+                .toList();
+        return appointed.stream().filter(LabPeer::isAlive).count() >= Forecast.needed(appointed.size());
+    }
+
+    /** The view of the machine with the latest final checkpoint. */
+    private PeerView ledger() {
+        return simulation.living().stream()
+                .map(Club::view)
+                .max(Comparator.comparing(view -> view.finality().last().slot()))
+                .orElseThrow();
+    }
+
+    private Optional<String> stall(Instant since) {
+        PeerView ledger = ledger();
+        long finalMillis =
+                ledger.headerAt(ledger.finality().lastHeight()).orElseThrow().timeMillis();
+        return unless(
+                finalMillis >= since.toEpochMilli() && finalMillis > club.spec().genesisTimeMillis(),
+                () -> "no block after height " + ledger.finality().lastHeight() + " becomes final");
+    }
+
+    private Optional<String> firstBroken() {
+        PeerView ledger = ledger();
+        Predicate<LabPeer> mayLink = machine -> club.mayLink(ledger, machine);
+        return unless(contradictions.validators().isEmpty(), () -> "a validator has contradicted itself")
+                .or(() -> firstOf(machine -> links(machine, mayLink)))
+                .or(() -> firstOf(machine -> membership(machine, ledger)))
+                .or(() -> firstOf(machine -> mayLink.test(machine) ? votes(machine, ledger) : Optional.empty()))
+                .or(() -> club.submissions().firstUnsettled(ledger, mayLink));
+    }
+
+    private Optional<String> firstOf(Function<LabPeer, Optional<String>> fault) {
+        return club.machines().stream()
+                .flatMap(machine -> fault.apply(machine).map(broken -> machine + " " + broken).stream())
+                .findFirst();
+    }
+
+    /** A club is so small that each member links to all others. */
+    private Optional<String> links(LabPeer machine, Predicate<LabPeer> mayLink) {
+        Set<NodeId> linked =
+                Club.view(machine).links().stream().map(PeerView.Link::node).collect(Collectors.toSet());
+        return club.machines().stream()
+                .filter(other -> mayLink.test(machine) && !other.equals(machine))
+                .filter(other -> linked.contains(other.node()) != mayLink.test(other))
+                .map(other -> (mayLink.test(other) ? "has no link to member " : "has a link to outsider ") + other)
+                .findFirst();
+    }
+
+    /** A machine that was a member or has a real invitation knows whether it is a member. */
+    private Optional<String> membership(LabPeer machine, PeerView ledger) {
+        PublicKey node = machine.plan().key().publicKey();
+        PeerView.Membership said = Club.view(machine).membership();
+        PeerView.MemberKey truth = ledger.memberKey(node);
+        boolean isValidator = ledger.presence(validatorOf(machine)).isValidator();
+        if (truth.role().isPresent() || isValidator && club.spec().membership().isPrivate()) {
+            return unless(
+                    said.role().equals(truth.role()) && said.refusal().isEmpty(), () -> "is a member and says " + said);
+        }
+        Optional<Credential> invitation =
+                machine.plan().credential().filter(held -> held.isTrulySigned(node, SignatureRule.best()));
+        if (invitation
+                .filter(held -> rules.joinFault(
+                                ledger::account, node, held, ledger.head().height())
+                        .isEmpty())
+                .isPresent()) {
+            return Optional.of("does not join with its valid invitation");
+        }
+        boolean isTold = said.refusal().isPresent() || isValidator;
+        return unless(isTold || invitation.isEmpty() && truth.changes() == 0, () -> "is no member and says " + said);
+    }
+
+    /** Exactly the keys that the ledger counts vote, and each member says so and knows where they run. */
+    private Optional<String> votes(LabPeer machine, PeerView ledger) {
+        PeerView view = Club.view(machine);
+        for (LabPeer other : club.machines()) {
+            PublicKey key = validatorOf(other);
+            Presence said = view.presence(key);
+            boolean isValidator = ledger.presence(key).isValidator();
+            boolean isCarrierRight =
+                    said.carrier().orElse(key).equals(other.plan().key().publicKey());
+            if (said.isValidator() != isValidator || said.isVoting() != isValidator || isValidator && !isCarrierRight) {
+                return Optional.of("says of " + club.nameOf(key) + ", which is " + (isValidator ? "a" : "no")
+                        + " validator: " + said);
+            }
+        }
+        return unless(view.turnout(0).votedLately() == 1, () -> "says that not all validators vote");
+    }
+
+    private static PublicKey validatorOf(LabPeer machine) {
+        return machine.plan().validator().publicKey();
+    }
+
+    private static Optional<String> unless(boolean holds, Supplier<String> fault) {
+        return holds ? Optional.empty() : Optional.of(fault.get());
+    }
+}

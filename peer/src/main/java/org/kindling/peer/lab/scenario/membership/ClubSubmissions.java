@@ -1,0 +1,130 @@
+package org.kindling.peer.lab.scenario.membership;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.kindling.peer.boundary.DropReason;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.engine.StepListener;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/** Submits the transactions of a club, and follows each acknowledged one to its end. */
+final class ClubSubmissions implements StepListener {
+    private static final Height EXPIRY = Height.of(100_000);
+
+    private final Simulation simulation;
+    private final NetworkSpec spec;
+    private final MemberTransactions rules;
+    private final Map<Hash, Transaction> submitted = new LinkedHashMap<>();
+    private final List<Acknowledged> open = new ArrayList<>();
+    private final Set<Hash> finalIds = new HashSet<>();
+    private Height read = Height.GENESIS;
+    private long acknowledged;
+
+    /** @param disks how often the disk of the machine had been replaced */
+    private record Acknowledged(Transaction transaction, LabPeer machine, int disks) {}
+
+    ClubSubmissions(Simulation simulation, NetworkSpec spec) {
+        this.simulation = simulation;
+        this.spec = spec;
+        this.rules = new MemberTransactions(spec);
+    }
+
+    void submit(LabPeer machine, KeyPair sender, long nonce, Payload payload) {
+        Transaction transaction = new TransactionBody(
+                        spec.id(), spec.branch(), sender.publicKey(), nonce, Amount.ZERO, EXPIRY, payload)
+                .sign(sender);
+        submitted.put(transaction.id(), transaction);
+        simulation.submit(machine, transaction);
+    }
+
+    void submitRecord(LabPeer machine, KeyPair sender, long nonce) {
+        byte[] number =
+                ByteBuffer.allocate(Integer.BYTES).putInt(submitted.size()).array();
+        submit(machine, sender, nonce, new Payload.Inscription(Bytes.wrap(number)));
+    }
+
+    @Override
+    public void reported(ObservedStep observedStep, Fact fact) {
+        if (fact instanceof Fact.SubmissionSettled settled && settled.verdict().isAccepted()) {
+            LabPeer machine = observedStep.peer();
+            Transaction transaction = Objects.requireNonNull(submitted.get(settled.transaction()));
+            open.add(new Acknowledged(transaction, machine, machine.disk().replacements()));
+            acknowledged++;
+        }
+    }
+
+    long acknowledged() {
+        return acknowledged;
+    }
+
+    /**
+     * The first acknowledged transaction that is neither final nor dropped for a true reason. It may wait if it lacks an
+     * earlier nonce, and is excused if its machine has lost its disk or may not link.
+     */
+    Optional<String> firstUnsettled(PeerView ledger, Predicate<LabPeer> mayLink) {
+        for (; ledger.finality().lastHeight().isAbove(read); read = read.next()) {
+            Block block = ledger.headerAt(read.next())
+                    .flatMap(header -> ledger.block(header.id()))
+                    .orElseThrow();
+            block.transactions().forEach(transaction -> finalIds.add(transaction.id()));
+        }
+        open.removeIf(one -> finalIds.contains(one.transaction().id())
+                || one.machine().disk().replacements() > one.disks());
+        for (Acknowledged one : List.copyOf(open)) {
+            Optional<String> fault = mayLink.test(one.machine()) ? fault(one, ledger) : Optional.empty();
+            if (fault.isPresent()) {
+                TransactionBody body = one.transaction().body();
+                return Optional.of(one.machine() + " has acknowledged a "
+                        + body.payload().getClass().getSimpleName() + " with nonce " + body.nonce() + ", which "
+                        + fault.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> fault(Acknowledged one, PeerView ledger) {
+        Transaction transaction = one.transaction();
+        long nonce = transaction.body().nonce();
+        long next = ledger.account(transaction.sender()).nonce();
+        Optional<DropReason> dropped = Club.view(one.machine()).dropReason(transaction.id());
+        if (dropped.isEmpty()) {
+            return nonce > next ? Optional.empty() : Optional.of("is neither final nor dropped");
+        }
+        boolean isTrue = nonce < next
+                || dropped.get().fault() != Fault.NONCE_USED
+                        && rules.fault(
+                                        ledger::account,
+                                        transaction,
+                                        ledger.head().height().next())
+                                .isPresent();
+        if (isTrue) {
+            open.remove(one);
+        }
+        return isTrue
+                ? Optional.empty()
+                : Optional.of(
+                        "is dropped although it is valid: " + dropped.get().text());
+    }
+}

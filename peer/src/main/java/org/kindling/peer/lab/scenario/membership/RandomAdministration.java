@@ -1,0 +1,109 @@
+package org.kindling.peer.lab.scenario.membership;
+
+import java.time.Duration;
+import java.util.List;
+import org.kindling.peer.lab.engine.PeerPlan;
+import org.kindling.peer.lab.scenario.Scenario;
+import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Voting;
+
+/**
+ * A club is administered at random ({@link ClubPlan}). Commands pass the checks of the real ones.
+ *
+ * <p>After a single command in a club whose blocks become final, they must still become final. Whenever all faults have
+ * ended, everything in {@link ClubPromises} must come true.
+ */
+public final class RandomAdministration extends Scenario {
+    private static final int STEPS = 30;
+    /** A stopped validator still counts as running for four slots. */
+    private static final int PAUSE_SLOTS_MIN = 5;
+
+    private static final int PAUSE_SLOTS_MAX = 14;
+    private static final Duration AT_ONCE = Duration.ofMillis(20);
+
+    private final ClubPlan plan;
+
+    public RandomAdministration() {
+        this(ClubPlan.draw(0, STEPS));
+    }
+
+    /** The scenario of one plan, if it is not {@link #drawn} again. */
+    public RandomAdministration(ClubPlan plan) {
+        super(
+                "random-administration",
+                7,
+                "Administrators invite, remove and appoint at random among faults, with 1 to 7 validators; blocks become final, outsiders get none, members link, nothing accepted is lost, and the status is true.",
+                Voting.Stall.WAIT);
+        this.plan = plan;
+    }
+
+    @Override
+    public Scenario drawn(long seed) {
+        return new RandomAdministration(ClubPlan.draw(seed, STEPS));
+    }
+
+    @Override
+    public List<Scenario> smaller() {
+        return plan.smaller().stream().<Scenario>map(RandomAdministration::new).toList();
+    }
+
+    @Override
+    public int founders(int peers) {
+        return Math.min(peers, plan.validators());
+    }
+
+    @Override
+    public NetworkSpec spec(NetworkSpec usual) {
+        return Club.spec(plan, usual);
+    }
+
+    @Override
+    public PeerPlan founder(PeerPlan usual) {
+        return Club.founder(plan, usual);
+    }
+
+    @Override
+    public void execute(ScenarioRun run) {
+        Club club = new Club(run, plan);
+        ClubCommands commands = new ClubCommands(club);
+        ClubFaults faults = new ClubFaults(club);
+        ClubPromises promises = new ClubPromises(club);
+        run.note("a " + Slug.of(plan.access()) + " network with validators on " + club.machines());
+        run.startPeers(club.machines(), Slots.of(1));
+        promises.expectAll();
+        boolean isFinalising = true;
+        for (ClubStep step : plan.steps()) {
+            if (run.hasFailed()) {
+                return;
+            }
+            boolean isFault = step.kind().isFault();
+            if (isFault) {
+                faults.inject(step);
+            } else {
+                commands.give(step);
+            }
+            if (step.isAtOnce()) {
+                run.simulation().run(AT_ONCE);
+                isFinalising = false;
+                continue;
+            }
+            run.simulation().run(Slots.of(PAUSE_SLOTS_MIN + step.place() % (PAUSE_SLOTS_MAX - PAUSE_SLOTS_MIN)));
+            if (faults.areOver()) {
+                promises.expectAll();
+            } else if (isFinalising && !isFault) {
+                promises.expectFinality();
+            }
+            isFinalising = faults.areOnlyStops() && promises.isFinalising();
+        }
+        if (!run.hasFailed()) {
+            faults.end();
+            promises.expectAll();
+        }
+        run.measure("machines", club.machines().size());
+        run.measure("acknowledged", club.submissions().acknowledged());
+        commands.outcomes().forEach(run::measure);
+    }
+}

@@ -1,6 +1,7 @@
 package org.kindling.peer.boundary;
 
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -24,6 +25,24 @@ public sealed interface MemberFact extends Fact {
         @Override
         public Description description() {
             return Description.of("not-a-member", Field.of("fault", fault.slug()), Field.of("remedy", fault.remedy()));
+        }
+    }
+
+    /** This peer does not use its invitation as a validator, because it would never vote with its node key. */
+    record JoinPostponed(PublicKey validator) implements MemberFact {
+        @Override
+        public Level level() {
+            return Level.WARN;
+        }
+
+        @Override
+        public Description description() {
+            return Description.of(
+                    "join-postponed",
+                    Field.of("validator", validator.hex()),
+                    Field.of(
+                            "remedy",
+                            "the invitation appoints the node key: start without --validator, or with an invitation for an ordinary member"));
         }
     }
 

@@ -3,6 +3,7 @@ package org.kindling.peer.boundary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.bittorrent.SwarmAnnounce;
@@ -14,11 +15,19 @@ import org.kindling.protocol.message.Message;
 /** Collects the actions of one step in order, and numbers tokens and outbound links. */
 public final class Outbox {
     private List<Action> actions = new ArrayList<>();
+    private BiPredicate<LinkId, Message> isPermitted = (link, message) -> true;
     private long lastToken;
     private long lastLink;
 
     public void send(LinkId link, Message message) {
-        actions.add(new Action.Send(link, message));
+        if (isPermitted.test(link, message)) {
+            actions.add(new Action.Send(link, message));
+        }
+    }
+
+    /** From now on drops all other messages, whichever component sends them. */
+    public void sendOnly(BiPredicate<LinkId, Message> permitted) {
+        isPermitted = permitted;
     }
 
     public void close(LinkId link, Fault reason) {

@@ -3,9 +3,11 @@ package org.kindling.peer.core;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.NoResult;
+import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.core.chain.BlockOutcome;
 import org.kindling.peer.core.consensus.pow.Miner;
 import org.kindling.peer.core.consensus.pow.MiningOutcome;
@@ -132,7 +134,10 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
                 link,
                 refusal.isPresent()
                         ? refusal
-                        : event.message().fold(new MessageDispatcher(components, handlers, link, nowMillis)));
+                        : handlers.linkLifecycle()
+                                .taken(link, event.message())
+                                .flatMap(message ->
+                                        message.fold(new MessageDispatcher(components, handlers, link, nowMillis))));
     }
 
     @Override
@@ -177,7 +182,12 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
     @Override
     public void submitted(Event.Submitted event) {
-        handlers.transactions().submitted(event, nowMillis);
+        if (handlers.members().isCutOff()) {
+            components.out.report(new Fact.SubmissionSettled(
+                    event.token(), event.transaction().id(), new Verdict.Rejected(Fault.NOT_A_MEMBER)));
+        } else {
+            handlers.transactions().submitted(event, nowMillis);
+        }
     }
 
     @Override

@@ -17,9 +17,11 @@ record Handlers(
         RequestHandler requests) {
     static Handlers of(PeerComponents components, RecoveredState recovered, long nowMillis) {
         RecordHandler records = new RecordHandler(components);
-        MemberHandler members = new MemberHandler(components);
-        CarrierHandler carriers = new CarrierHandler(components, new MemberLedger(components), nowMillis);
-        LinkLifecycle linkLifecycle = new LinkLifecycle(components, members, carriers, records);
+        MemberLedger ledger = new MemberLedger(components);
+        CarrierHandler carriers = new CarrierHandler(components, ledger, nowMillis);
+        Admission admission = new Admission(components, ledger, carriers);
+        MemberHandler members = new MemberHandler(components, ledger, admission);
+        LinkLifecycle linkLifecycle = new LinkLifecycle(components, admission, members, carriers, records);
         OwnVotes ownVotes = new OwnVotes(components, recovered, nowMillis);
         CertificateHandler certificates = new CertificateHandler(components);
         VoteHandler votes = new VoteHandler(components, ownVotes, certificates);

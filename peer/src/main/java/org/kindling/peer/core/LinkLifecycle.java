@@ -1,5 +1,6 @@
 package org.kindling.peer.core;
 
+import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
 /** Handles the life of a link from dial to close, and notifies the components when it is established and lost. */
@@ -27,6 +30,7 @@ final class LinkLifecycle {
     private static final int ALTERNATIVES_MAX = 8;
 
     private final PeerComponents components;
+    private final Admission admission;
     private final MemberHandler members;
     private final CarrierHandler carriers;
     private final RecordHandler records;
@@ -38,9 +42,15 @@ final class LinkLifecycle {
      */
     private final Map<LinkId, Optional<Message.Hello>> delayedHellos = new LinkedHashMap<>();
 
-    LinkLifecycle(PeerComponents components, MemberHandler members, CarrierHandler carriers, RecordHandler records) {
-        this.carriers = carriers;
+    LinkLifecycle(
+            PeerComponents components,
+            Admission admission,
+            MemberHandler members,
+            CarrierHandler carriers,
+            RecordHandler records) {
         this.components = components;
+        this.admission = admission;
+        this.carriers = carriers;
         this.members = members;
         this.records = records;
     }
@@ -70,10 +80,10 @@ final class LinkLifecycle {
         if (event.link().direction() == Direction.INBOUND && node.compareTo(components.self) < 0) {
             cancelDialsTo(node);
         }
-        if (members.isAdmitted(event.link())) {
+        if (admission.isAnswered(event.link())) {
             greet(event.link(), nowMillis);
         } else if (event.link().direction() == Direction.OUTBOUND) {
-            members.proofFor(event.key()).ifPresent(proof -> components.out.send(event.link(), proof));
+            admission.proofFor(event.key()).ifPresent(proof -> components.out.send(event.link(), proof));
         }
     }
 
@@ -91,14 +101,22 @@ final class LinkLifecycle {
         if (key.isEmpty()) {
             return Optional.of(Fault.OUT_OF_TURN);
         }
-        Optional<Fault> fault = members.heard(link, key.get(), knock, nowMillis);
-        if (fault.isEmpty()) {
-            if (link.direction() == Direction.INBOUND) {
-                members.proofFor(key.get()).ifPresent(proof -> components.out.send(link, proof));
-            }
+        if (admission.isAnswered(link)) {
+            return Optional.of(Fault.UNKNOWN_MESSAGE);
+        }
+        Admission.Outcome outcome = admission.heard(link, key.get(), knock, nowMillis);
+        if (outcome instanceof Admission.Outcome.Ignored) {
+            return Optional.of(Fault.NOT_A_MEMBER);
+        }
+        if (link.direction() == Direction.INBOUND) {
+            admission.proofFor(key.get()).ifPresent(proof -> components.out.send(link, proof));
+        }
+        if (outcome instanceof Admission.Outcome.Told told) {
+            close(link, told.reason(), nowMillis);
+        } else {
             greet(link, nowMillis);
         }
-        return fault;
+        return Optional.empty();
     }
 
     /**
@@ -108,7 +126,7 @@ final class LinkLifecycle {
      * @return whether the message must be ignored
      */
     boolean closeStranger(LinkId link, Message message, long nowMillis) {
-        boolean isStranger = !members.isAdmitted(link) && !(message instanceof Message.Knock);
+        boolean isStranger = !admission.isAnswered(link) && !(message instanceof Message.Knock);
         if (isStranger) {
             closeStranger(link, Fault.NOT_A_MEMBER, nowMillis);
         }
@@ -121,10 +139,21 @@ final class LinkLifecycle {
         }
     }
 
-    /** Closes the links to peers that the present ledger does not list as members. */
+    /** The message as far as this link may send it. */
+    Optional<Message> taken(LinkId link, Message message) {
+        members.heard(link, message);
+        return admission.taken(link, message);
+    }
+
+    /** Follows the members of the present ledger, before its newest block is relayed. */
     void tipMoved(long nowMillis) {
-        for (ExpiredLink expelled : members.expelled(nowMillis)) {
-            close(expelled.link(), expelled.reason(), nowMillis);
+        members.followAppointment();
+        closeUnadmitted(nowMillis);
+    }
+
+    private void closeUnadmitted(long nowMillis) {
+        for (ExpiredLink expired : admission.expired(nowMillis)) {
+            close(expired.link(), expired.reason(), nowMillis);
         }
     }
 
@@ -157,10 +186,17 @@ final class LinkLifecycle {
                 Message.Hello.VERSION,
                 components.announced,
                 components.ownRecord.current(),
-                components.chain.tip(),
+                admission.isProven(to) ? components.chain.tip() : genesisTip(),
                 components.setup.agent(),
                 nowMillis,
                 components.sessions.pendingInbound(to).map(Endpoint::host).orElse(""));
+    }
+
+    private ChainTip genesisTip() {
+        return new ChainTip(
+                Height.GENESIS,
+                components.chain.headerAt(Height.GENESIS).orElseThrow().id(),
+                BigInteger.ZERO);
     }
 
     void heardHello(LinkId link, Message.Hello hello, long nowMillis) {
@@ -175,7 +211,10 @@ final class LinkLifecycle {
     }
 
     private void handshake(LinkId link, Message.Hello hello, long nowMillis) {
-        HandshakeResult result = components.sessions.handshake(link, hello, nowMillis);
+        HandshakeResult result = admission
+                .refusal(link, hello.tip())
+                .<HandshakeResult>map(HandshakeResult.Refused::new)
+                .orElseGet(() -> components.sessions.handshake(link, hello, nowMillis));
         if (result instanceof HandshakeResult.Settled settled) {
             established(settled.session(), nowMillis);
             settled.displaced().forEach(displaced -> close(displaced.link(), displaced.reason(), nowMillis));
@@ -199,7 +238,6 @@ final class LinkLifecycle {
 
     private void established(Session session, long nowMillis) {
         LinkId link = session.link();
-        members.welcomed();
         components.out.report(new Fact.LinkOpened(
                 session.node(),
                 session.direction(),
@@ -214,10 +252,12 @@ final class LinkLifecycle {
             close(link, Fault.TEST_CALL, nowMillis);
             return;
         }
-        components.localAddress.settled(session);
-        carriers.settled(link);
-        components.gossip.settled(link, components.mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, components.out);
-        components.finality.sendState(link, nowMillis, components.out);
+        if (admission.isProven(link)) {
+            components.localAddress.settled(session);
+            carriers.settled(link);
+            components.gossip.settled(link, components.mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, components.out);
+            components.finality.sendState(link, nowMillis, components.out);
+        }
         components.sync.settled(link, session.tip(), nowMillis, components.out);
     }
 
@@ -228,7 +268,7 @@ final class LinkLifecycle {
     /** Handles a Goodbye; its reason is not scored as a fault of either end. */
     void heardGoodbye(LinkId link, Fault reason, long nowMillis) {
         components.out.close(link, reason);
-        members.turnedAway(reason);
+        members.turnedAway(link, reason, nowMillis);
         Optional<Session> refused = components
                 .sessions
                 .find(link)
@@ -245,7 +285,7 @@ final class LinkLifecycle {
 
     /** Scores a fault, and closes the link if the penalty requires it. */
     void penalise(LinkId link, Fault fault, long nowMillis) {
-        if (!members.isAdmitted(link)) {
+        if (!admission.isAnswered(link)) {
             closeStranger(link, fault, nowMillis);
             return;
         }
@@ -278,7 +318,7 @@ final class LinkLifecycle {
     }
 
     private void sendGoodbye(LinkId link, Fault reason, List<PeerRecord> alternatives) {
-        if (members.isAdmitted(link)) {
+        if (admission.isAnswered(link)) {
             components.out.send(link, new Message.Goodbye(reason, alternatives));
         }
         components.out.close(link, reason);
@@ -286,7 +326,7 @@ final class LinkLifecycle {
 
     private void release(LinkId link, LinkEnd end, long nowMillis) {
         delayedHellos.remove(link);
-        members.lost(link);
+        admission.lost(link);
         carriers.lost(link);
         components.gossip.lost(link);
         components.compactBlocks.lost(link);
@@ -304,6 +344,9 @@ final class LinkLifecycle {
     }
 
     void wake(long nowMillis) {
+        if (admission.hasUnproven()) {
+            closeUnadmitted(nowMillis);
+        }
         for (ExpiredLink expiredLink : components.sessions.wake(nowMillis, components.out)) {
             close(expiredLink.link(), expiredLink.reason(), nowMillis);
         }

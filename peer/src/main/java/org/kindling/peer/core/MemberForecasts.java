@@ -158,9 +158,7 @@ final class MemberForecasts {
 
     private Optional<Forecast.Objection> ledgerObjection(
             PublicKey key, Members.Status before, Optional<MemberRole> role, Roles after) {
-        boolean isCutOff =
-                spec.membership().isPrivate() && members.view().refusal().isPresent();
-        if (ledger.isBehind() || isCutOff) {
+        if (ledger.isBehind() || members.isCutOff()) {
             return Optional.of(Forecast.Objection.LEDGER_BEHIND);
         }
         if (before.isKnown() && before.role().equals(role)) {

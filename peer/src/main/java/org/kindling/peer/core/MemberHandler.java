@@ -1,167 +1,117 @@
 package org.kindling.peer.core;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.ConsensusKind;
-import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.chain.state.MemberTransactions;
 import org.kindling.peer.core.chain.state.Members;
-import org.kindling.peer.core.session.ExpiredLink;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberRole;
-import org.kindling.protocol.membership.NetworkSecret;
 import org.kindling.protocol.message.Message;
 
 /**
- * Membership in networks that have members: joins with the invitation of this peer, and in a private network admits
- * only members to links.
- *
- * <p>The ledger decides who is a member. A peer that the ledger does not know yet is admitted by its credential, which
- * needs no other peer to verify.
- *
- * <p>A peer whose own ledger is old also accepts those that it dials if they know the secret. Rationale: it cannot know
- * them yet, and everything it receives is checked anyway.
+ * The membership of this peer: joins with its invitation, makes blocks while its node key is a validator, and knows when
+ * it is no member.
  */
 final class MemberHandler {
     private static final long CHECK_MILLIS = 1_000;
     private static final Set<Fault> REFUSALS = EnumSet.of(
-            Fault.NOT_A_MEMBER, Fault.INVITATION_USED_UP, Fault.INVITATION_EXPIRED, Fault.INVITATION_WITHDRAWN);
+            Fault.NOT_A_MEMBER,
+            Fault.INVITATION_USED_UP,
+            Fault.INVITATION_EXPIRED,
+            Fault.INVITATION_WITHDRAWN,
+            Fault.APPROVALS_MISSING);
     /** Blocks until a join that was not included expires and is signed again. */
     private static final long EXPIRY_BLOCKS = 100;
-    /** Without a block for so many intervals the ledger may be old. */
-    private static final long OLD_INTERVALS = 10;
 
     private final PeerComponents components;
+    private final MemberLedger ledger;
+    private final Admission admission;
     private final NetworkSpec spec;
     private final PublicKey self;
-    private final Optional<NetworkSecret> secret;
+    private final PublicKey validator;
     private final Optional<Credential> credential;
-    private final MemberTransactions rules;
-    private final SignatureRule signatures = SignatureRule.best();
-    /** Links whose remote end has proven that it belongs to the private network, each with its credential. */
-    private final Map<LinkId, Optional<Credential>> proven = new LinkedHashMap<>();
 
     private Optional<Transaction> joining = Optional.empty();
     private Optional<MemberFact> reported = Optional.empty();
+    private Optional<Notice> notice = Optional.empty();
     private boolean isAppointed;
-    private boolean isTurnedAway;
     private long nextCheckMillis;
 
-    MemberHandler(PeerComponents components) {
+    /**
+     * The word of another peer that this one is no member. Rationale: the own ledger may never learn it, because no member
+     * sends it another block.
+     *
+     * @param status of this peer in its own ledger at that time
+     */
+    private record Notice(Fault reason, PublicKey from, boolean isProven, Slot slot, Members.Status status) {}
+
+    MemberHandler(PeerComponents components, MemberLedger ledger, Admission admission) {
         this.components = components;
+        this.ledger = ledger;
+        this.admission = admission;
         this.spec = components.setup.spec();
         this.self = components.setup.key().publicKey();
-        this.secret = spec.secret();
+        this.validator = components.setup.validator().publicKey();
         this.credential = components.setup.credential();
-        this.rules = new MemberTransactions(spec);
         this.nextCheckMillis = spec.membership().isOn() ? 0 : Long.MAX_VALUE;
     }
 
-    // ------------------------------------------------------------------ links
-
-    /** Whether the remote end of this link may receive anything but the proof of this peer. */
-    boolean isAdmitted(LinkId link) {
-        return secret.isEmpty() || proven.containsKey(link);
-    }
-
-    /** The proof for a peer with this key; empty in a network that is not private. */
-    Optional<Message.Knock> proofFor(PublicKey other) {
-        return secret.map(known -> new Message.Knock(known.proof(self, other, credential)));
-    }
-
-    /** Admits the link, or returns why not. */
-    Optional<Fault> heard(LinkId link, PublicKey from, Message.Knock knock, long nowMillis) {
-        if (secret.isEmpty()) {
-            return Optional.of(Fault.UNKNOWN_MESSAGE);
-        }
-        Optional<Optional<Credential>> shown = secret.get().verify(from, self, knock.proof());
-        if (proven.containsKey(link) || shown.isEmpty()) {
-            return Optional.of(Fault.NOT_A_MEMBER);
-        }
-        Optional<Fault> fault = fault(from, shown.get(), /* isTrusted= */ false);
-        boolean isAccepted = fault.isEmpty()
-                || link.direction() == Direction.OUTBOUND
-                        && isLedgerOld(nowMillis)
-                        && !status(from).isRemoved();
-        if (!isAccepted) {
-            return fault;
-        }
-        proven.put(link, shown.get());
-        return Optional.empty();
-    }
-
-    void lost(LinkId link) {
-        proven.remove(link);
-    }
+    // ------------------------------------------------------------------ what other peers say
 
     /**
-     * Notes that a member has ended a link because this peer is none. Rationale: the own ledger may never learn it,
-     * because no member sends it another block.
+     * Notes the reason with which a link ends. While other members are linked, only a member is believed, and only if no
+     * blocks become final here.
      */
-    void turnedAway(Fault reason) {
-        if (spec.membership().isOn() && REFUSALS.contains(reason)) {
-            report(new MemberFact.NotAdmitted(reason));
-            isTurnedAway = true;
+    void turnedAway(LinkId link, Fault reason, long nowMillis) {
+        boolean isProven = admission.isProven(link);
+        boolean isCredible = !hasMemberLink(other -> !other.equals(link)) || isProven && ledger.isOld(nowMillis);
+        if (spec.membership().isPrivate() && REFUSALS.contains(reason) && isCredible) {
+            nextCheckMillis = nowMillis;
+            admission
+                    .keyOf(link)
+                    .ifPresent(from -> notice = Optional.of(
+                            new Notice(reason, from, isProven, spec.slotAt(nowMillis), ledger.status(self))));
         }
     }
 
-    /** Notes that a member accepts this peer. */
-    void welcomed() {
-        isTurnedAway = false;
+    /** Forgets a notice once its sender treats this peer as a member; that of an unproven sender, once any member does. */
+    void heard(LinkId link, Message message) {
+        if (notice.isPresent() && Admission.isForMembers(message)) {
+            notice = notice.filter(told -> !admission.keyOf(link).equals(Optional.of(told.from()))
+                    && (told.isProven() || !admission.isProven(link)));
+        }
     }
 
-    /** Links to peers that are no members according to the present ledger. */
-    List<ExpiredLink> expelled(long nowMillis) {
-        List<ExpiredLink> expelled = new ArrayList<>();
-        if (secret.isEmpty()) {
-            return expelled;
-        }
-        boolean isLedgerOld = isLedgerOld(nowMillis);
-        for (Session session : components.sessions.settled()) {
-            Optional<Credential> shown = proven.getOrDefault(session.link(), Optional.empty());
-            boolean isRemoved = status(session.key()).isRemoved();
-            fault(session.key(), shown, /* isTrusted= */ true)
-                    .filter(fault -> isRemoved || !isLedgerOld)
-                    .ifPresent(fault -> {
-                        expelled.add(new ExpiredLink(session.link(), fault));
-                        components.out.report(new MemberFact.Expelled(session.node(), fault));
-                    });
-        }
-        return expelled;
+    private boolean isOutdated(Notice told) {
+        return components.finality.lastFinal().slot().isAfter(told.slot())
+                || !ledger.status(self).equals(told.status());
     }
 
-    /** @param isTrusted whether the signatures of the credential were checked before */
-    private Optional<Fault> fault(PublicKey key, Optional<Credential> shown, boolean isTrusted) {
-        Members.Status status = status(key);
-        if (status.isKnown() || shown.isEmpty()) {
-            return status.role().isPresent() ? Optional.empty() : Optional.of(Fault.NOT_A_MEMBER);
-        }
-        Optional<Fault> fault = rules.joinFault(this::account, key, shown.get(), nextHeight());
-        boolean isSigned = fault.isPresent() || isTrusted || shown.get().isTrulySigned(key, signatures);
-        return isSigned ? fault : Optional.of(Fault.NOT_A_MEMBER);
+    private boolean hasMemberLink(Predicate<LinkId> matches) {
+        return components.sessions.settled().stream()
+                .map(Session::link)
+                .filter(matches)
+                .anyMatch(admission::isProven);
     }
 
-    // ------------------------------------------------------------------ the membership of this peer
+    // ------------------------------------------------------------------ what the ledger says
 
     long nextDeadline() {
         return nextCheckMillis;
@@ -173,37 +123,38 @@ final class MemberHandler {
             return;
         }
         nextCheckMillis = nowMillis + CHECK_MILLIS;
-        if (isTurnedAway) {
-            return;
-        }
-        Members.Status status = status(self);
-        produceAs(status);
-        if (status.role().isPresent()) {
+        notice = notice.filter(told -> !isOutdated(told));
+        followAppointment();
+        Members.Status status = ledger.status(self);
+        Optional<Fault> refusal = refusal(status, nowMillis);
+        if (refusal.isPresent()) {
+            report(new MemberFact.NotAdmitted(refusal.get()));
+        } else if (status.role().isPresent()) {
             report(new MemberFact.Admitted(status.role().get()));
-            return;
-        }
-        if (status.isRemoved()) {
-            report(new MemberFact.NotAdmitted(Fault.NOT_A_MEMBER));
-            return;
-        }
-        if (credential.isEmpty()) {
-            return;
-        }
-        Optional<Fault> fault = rules.joinFault(this::account, self, credential.get(), nextHeight());
-        if (fault.isEmpty()) {
-            join(credential.get(), transactions);
-        } else if (!isLedgerOld(nowMillis)) {
-            report(new MemberFact.NotAdmitted(fault.get()));
+        } else {
+            reported = reported.filter(MemberFact.JoinPostponed.class::isInstance);
+            credential
+                    .filter(held -> ledger.joinFault(self, held).isEmpty())
+                    .ifPresent(held -> join(held, transactions));
         }
     }
 
-    /** Starts and stops the production of blocks with the key of this peer, as its role permits. */
-    private void produceAs(Members.Status status) {
-        boolean isValidator = status.role().filter(MemberRole.VALIDATOR::equals).isPresent();
-        boolean isOwnKey = components.setup.validator().publicKey().equals(self);
-        if (!isOwnKey || ConsensusKind.of(spec) != ConsensusKind.STAKE) {
+    private Optional<Fault> refusal(Members.Status status, long nowMillis) {
+        if (notice.isPresent() || ledger.counts(self, spec.membership().isPrivate() ? validator : self)) {
+            return notice.map(Notice::reason);
+        }
+        if (status.isRemoved() || ledger.status(validator).isRemoved() && credential.isEmpty()) {
+            return Optional.of(Fault.NOT_A_MEMBER);
+        }
+        return credential.flatMap(held -> ledger.joinFault(self, held)).filter(fault -> !ledger.isOld(nowMillis));
+    }
+
+    /** Makes blocks and votes with the node key exactly while the ledger counts it; called after each new block, too. */
+    void followAppointment() {
+        if (!spec.membership().isOn() || !validator.equals(self) || ConsensusKind.of(spec) != ConsensusKind.STAKE) {
             return;
         }
+        boolean isValidator = ledger.isValidator(self);
         if (isValidator && !isAppointed) {
             components.producer.start();
         } else if (!isValidator && isAppointed) {
@@ -212,20 +163,28 @@ final class MemberHandler {
         isAppointed = isValidator;
     }
 
+    /** A validator joins only when it could vote. Rationale: finality needs its votes from then on. */
     private void join(Credential shown, TransactionHandler transactions) {
-        boolean isPending = joining.filter(
-                        pending -> !nextHeight().isAbove(pending.body().expiry()))
-                .isPresent();
-        if (isPending) {
+        if (shown.grant().content().role() == MemberRole.VALIDATOR) {
+            if (!validator.equals(self)) {
+                report(new MemberFact.JoinPostponed(validator));
+                return;
+            }
+            if (!ledger.isSynced() || !hasMemberLink(link -> true)) {
+                return;
+            }
+        }
+        Height next = ledger.nextHeight();
+        if (joining.filter(pending -> !next.isAbove(pending.body().expiry())).isPresent()) {
             return;
         }
         Transaction join = new TransactionBody(
                         spec.id(),
                         spec.branch(),
                         self,
-                        account(Address.of(self)).nonce(),
+                        ledger.account(Address.of(self)).nonce(),
                         Amount.ZERO,
-                        nextHeight().plus(EXPIRY_BLOCKS),
+                        next.plus(EXPIRY_BLOCKS),
                         new Payload.Join(shown))
                 .sign(components.setup.key());
         joining = Optional.of(join);
@@ -243,24 +202,13 @@ final class MemberHandler {
     PeerView.Membership view() {
         Optional<Fault> refusal = reported.flatMap(fact ->
                 fact instanceof MemberFact.NotAdmitted refused ? Optional.of(refused.fault()) : Optional.empty());
-        return new PeerView.Membership(status(self).role(), credential.isPresent(), refusal);
+        return new PeerView.Membership(
+                ledger.status(self).role().filter(role -> refusal.isEmpty()), credential.isPresent(), refusal);
     }
 
-    /** Whether members may have joined since the newest block here: at a new or returning peer, and in an outage. */
-    private boolean isLedgerOld(long nowMillis) {
-        long ageMillis = nowMillis - components.chain.head().timeMillis();
-        return ageMillis > OLD_INTERVALS * spec.blockIntervalMillis();
-    }
-
-    private Members.Status status(PublicKey key) {
-        return Members.status(this::account, key);
-    }
-
-    private Account account(Address address) {
-        return components.chain.state().account(address);
-    }
-
-    private Height nextHeight() {
-        return components.chain.head().height().next();
+    /** Whether members refuse this peer, so that nothing it accepts can reach the ledger. */
+    boolean isCutOff() {
+        return spec.membership().isPrivate()
+                && reported.filter(MemberFact.NotAdmitted.class::isInstance).isPresent();
     }
 }

@@ -40,6 +40,11 @@ final class MemberLedger {
         return head.mayVote(key) || head.mayPropose(key);
     }
 
+    /** Whether a peer with this node key that runs with this validator key has a right to links. */
+    boolean counts(PublicKey node, PublicKey validator) {
+        return status(node).role().isPresent() || isValidator(node) || isValidator(validator);
+    }
+
     /** Why a credential does not admit this key in the next block, apart from its signatures. */
     Optional<Fault> joinFault(PublicKey key, Credential credential) {
         return rules.joinFault(this::account, key, credential, nextHeight());

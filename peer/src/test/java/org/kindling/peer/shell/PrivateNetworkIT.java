@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -117,6 +118,25 @@ final class PrivateNetworkIT {
         }
     }
 
+    @Test
+    void aRemovedMemberIsToldSoAndNothingElse() throws Exception {
+        try (PeerNetworkFixture network = PeerNetworkFixture.privately(folder.resolve("host"))) {
+            PeerNode host = network.start(network.options(folder.resolve("host")));
+            writeHistory(network.spec, host);
+            Attempt removed = invited(REMOVED, network.spec, grant(network.spec, USED_UP, LAST), USED_UP);
+
+            Stranger.Answer answer = new Stranger(
+                            network.facilities,
+                            REMOVED,
+                            network.spec.announcedId().magic())
+                    .ask(host.endpoint(), removed.message());
+
+            assertThat(answer.messages())
+                    .filteredOn(message -> !(message instanceof Message.Knock))
+                    .containsExactly(new Message.Goodbye(Fault.NOT_A_MEMBER, List.of()));
+        }
+    }
+
     /** A member joins and is removed, its invitation for one is used up by that, and another one is withdrawn. */
     private static void writeHistory(NetworkSpec spec, PeerNode host) throws Exception {
         Credential credential = Credential.of(grant(spec, USED_UP, LAST), USED_UP, REMOVED.publicKey());
@@ -160,7 +180,6 @@ final class PrivateNetworkIT {
         attempts.put(
                 "the recorded proof of another peer",
                 new Attempt(self, host -> proof(secret, key(61), host, Optional.of(stolen))));
-        attempts.put("a removed member", invited(REMOVED, spec, grant(spec, USED_UP, LAST), USED_UP));
         return attempts;
     }
 

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -44,32 +43,24 @@ public record NetworkSecret(Bytes bytes) {
      * @param credential shown only to the receiver, and only if it knows the secret
      */
     public Bytes proof(PublicKey from, PublicKey to, Optional<Credential> credential) {
-        byte[] shown = credential.map(MembershipCodec::encode).orElse(new byte[0]);
-        Check.argument(shown.length <= CONTENT_BYTES - Short.BYTES, "a credential of %s bytes", shown.length);
-        byte[] content = ByteBuffer.allocate(CONTENT_BYTES)
-                .putShort((short) shown.length)
-                .put(shown)
-                .array();
-        return SealedBytes.seal(key(from, to), content);
+        return proof(from, to, new Claim(credential, Optional.empty(), false));
+    }
+
+    /** The same with all that a running peer shows. */
+    public Bytes proof(PublicKey from, PublicKey to, Claim claim) {
+        ByteBuffer content = ByteBuffer.allocate(CONTENT_BYTES);
+        claim.write(content);
+        return SealedBytes.seal(key(from, to), content.array());
     }
 
     /** The credential in a proof; present but empty if there is none, and empty if the proof is wrong. */
     public Optional<Optional<Credential>> verify(PublicKey from, PublicKey to, Bytes proof) {
-        return SealedBytes.open(key(from, to), proof).flatMap(NetworkSecret::credential);
+        return open(from, to, proof).flatMap(claim -> Optional.of(claim.credential()));
     }
 
-    private static Optional<Optional<Credential>> credential(byte[] content) {
-        int length = ByteBuffer.wrap(content).getShort();
-        if (length == 0) {
-            return Optional.of(Optional.empty());
-        }
-        try {
-            byte[] shown =
-                    Bytes.wrap(content).slice(Short.BYTES, Short.BYTES + length).toArray();
-            return Optional.of(Optional.of(MembershipCodec.credential(shown)));
-        } catch (MalformedException | IllegalArgumentException e) {
-            return Optional.empty();
-        }
+    /** The claim in a proof; empty if the proof is wrong. */
+    public Optional<Claim> open(PublicKey from, PublicKey to, Bytes proof) {
+        return SealedBytes.open(key(from, to), proof).flatMap(content -> Claim.read(ByteBuffer.wrap(content), from));
     }
 
     private Hash key(PublicKey from, PublicKey to) {

@@ -149,7 +149,8 @@ public final class Session {
         return misbehaviourScore;
     }
 
-    long usefulAtMillis() {
+    /** When it last delivered something new, Unix time; 0 if never. */
+    public long usefulAtMillis() {
         return usefulAtMillis;
     }
 

@@ -118,7 +118,7 @@ final class ClubPromises {
                 .findFirst();
     }
 
-    /** A machine that was a member or has a real invitation knows whether it is a member. */
+    /** Exactly the members say that they are members, and a removed one knows it. */
     private Optional<String> membership(LabPeer machine, PeerView ledger) {
         PublicKey node = machine.plan().key().publicKey();
         PeerView.Membership said = Club.view(machine).membership();
@@ -138,7 +138,7 @@ final class ClubPromises {
             return Optional.of("does not join with its valid invitation");
         }
         boolean isTold = said.refusal().isPresent() || isValidator;
-        return unless(isTold || invitation.isEmpty() && truth.changes() == 0, () -> "is no member and says " + said);
+        return unless(said.role().isEmpty() && (isTold || truth.changes() == 0), () -> "is no member and says " + said);
     }
 
     /** Exactly the keys that the ledger counts vote, and each member says so and knows where they run. */

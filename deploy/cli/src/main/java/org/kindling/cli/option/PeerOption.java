@@ -133,7 +133,8 @@ public final class PeerOption {
         return folder().orElseThrow(() -> new CommandFailed(ExitCode.USAGE, why + "; name it with --data DIR"));
     }
 
-    private Optional<Path> folder() {
+    /** The data directory of the peer; empty if only its API is named. */
+    public Optional<Path> folder() {
         if (isTyped("--data") && isTyped("--api")) {
             throw new CommandFailed(ExitCode.USAGE, "--data and --api both name a peer; leave one of them out");
         }

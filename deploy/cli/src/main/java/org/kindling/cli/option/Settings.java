@@ -64,6 +64,8 @@ public final class Settings implements IDefaultValueProvider {
             "--again",
             "--on",
             "--take-over",
+            "--force",
+            "--dry-run",
             "--operator",
             "--without",
             "--save",

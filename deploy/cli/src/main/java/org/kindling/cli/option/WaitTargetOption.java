@@ -30,6 +30,11 @@ public final class WaitTargetOption {
     @Mixin
     private WaitOption waitOption;
 
+    /** Whether the command waits for a block, and not only for the disk of the peer. */
+    public boolean needsBlocks() {
+        return waitTarget != null && !(waitTarget instanceof WaitTarget.Logged);
+    }
+
     /**
      * Rejects {@code --wait final} in a network without validators, where no block becomes final. Called before
      * anything is changed.

@@ -19,6 +19,7 @@ import org.kindling.protocol.ledger.Transaction;
  *     e0c625c votes from checkpoints that no block justifies yet; without these proofs such a key could never vote
  *     again
  * @param signatures whether {@code lastSigned} may be incomplete
+ * @param dropped the latest local submissions that were dropped, oldest first
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record RecoveredState(
@@ -30,7 +31,8 @@ public record RecoveredState(
         LastSigned lastSigned,
         Optional<LastFinal> lastFinal,
         List<Certificate> certificates,
-        Signatures signatures) {
+        Signatures signatures,
+        List<DroppedTransaction> dropped) {
     /** What the disk knows of the signatures of the local validator key. */
     public enum Signatures {
         /** Nothing shows that a signature is missing. */
@@ -45,6 +47,31 @@ public record RecoveredState(
         headers = List.copyOf(headers);
         ownTransactions = List.copyOf(ownTransactions);
         certificates = List.copyOf(certificates);
+        dropped = List.copyOf(dropped);
+    }
+
+    /** State without dropped submissions. */
+    public RecoveredState(
+            List<BlockHeader> headers,
+            Optional<Snapshot> snapshot,
+            List<Transaction> ownTransactions,
+            SavedAddressBook addressBook,
+            long recordSequence,
+            LastSigned lastSigned,
+            Optional<LastFinal> lastFinal,
+            List<Certificate> certificates,
+            Signatures signatures) {
+        this(
+                headers,
+                snapshot,
+                ownTransactions,
+                addressBook,
+                recordSequence,
+                lastSigned,
+                lastFinal,
+                certificates,
+                signatures,
+                List.of());
     }
 
     /** State with all signatures of the local validator key. */
@@ -92,7 +119,8 @@ public record RecoveredState(
                 otherSigned,
                 lastFinal,
                 certificates,
-                otherSignatures);
+                otherSignatures,
+                dropped);
     }
 
     /** State of a first run. */

@@ -150,6 +150,12 @@ public final class Gossip {
         seen.forget(copy);
     }
 
+    /** Forgets a transaction that neither waits here nor is in a block any more, so that links can send it again. */
+    public void forgetRemoved(Hash transaction) {
+        markNewlyIncluded();
+        seen.remove(transaction);
+    }
+
     /** Relays checked foreign transactions to the mesh, in one message per link. */
     public void relay(List<Transaction> accepted, long nowMillis, Outbox out) {
         accepted.forEach(transaction -> {

@@ -84,6 +84,11 @@ final class SeenTransactions {
         included.add(transaction);
     }
 
+    void remove(Hash transaction) {
+        entries.remove(transaction);
+        included.remove(transaction);
+    }
+
     boolean isIncluded(Hash transaction) {
         return included.contains(transaction);
     }

@@ -21,7 +21,7 @@ final class FolderFormats {
     /** @throws NewerFormat if there is such a file */
     static void requireKnown(Path folder) throws IOException {
         new NodeKeyFile(folder.resolve(FolderInventory.KEY)).requireKnown();
-        for (String name : List.of(FolderInventory.SPEC, FolderInventory.ADDRESSES)) {
+        for (String name : List.of(FolderInventory.SPEC, FolderInventory.ADDRESSES, FolderInventory.DROPPED)) {
             SmallFile.requireKnown(folder.resolve(name));
             SmallFile.requireKnown(folder.resolve(name + SmallFile.OLD));
         }

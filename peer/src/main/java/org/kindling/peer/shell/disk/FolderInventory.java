@@ -21,6 +21,7 @@ record FolderInventory(Path folder) {
     static final String SPEC = "network.spec";
     static final String BLOCKS = "blocks.log";
     static final String OWN = "own.log";
+    static final String DROPPED = "dropped.list";
     static final String SNAPSHOTS = "snapshots";
     static final String ADDRESSES = "address.book";
 

@@ -1,7 +1,11 @@
 package org.kindling.peer.boundary;
 
+import java.util.List;
+import java.util.Optional;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
 
 /** One entry to persist. */
@@ -42,8 +46,31 @@ public sealed interface StoredEntry {
         }
     }
 
-    /** The complete state at one block, so that a restart does not replay from genesis. */
-    record StateSnapshot(Snapshot snapshot) implements StoredEntry {
+    /** The latest dropped transactions that were submitted here, oldest first; replaces the previous list. */
+    record Dropped(List<DroppedTransaction> transactions) implements StoredEntry {
+        public Dropped {
+            transactions = List.copyOf(transactions);
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.dropped(this);
+        }
+    }
+
+    /**
+     * The complete state at one block, so that a restart does not replay from genesis.
+     *
+     * @param earlier the block of an earlier snapshot on the same chain; own transactions that are settled in it leave
+     *     the disk if it is final
+     * @param settled height up to which this chain is final
+     */
+    record StateSnapshot(Snapshot snapshot, Optional<Hash> earlier, Height settled) implements StoredEntry {
+        /** A snapshot that removes no own transactions. */
+        public StateSnapshot(Snapshot snapshot) {
+            this(snapshot, Optional.empty(), Height.GENESIS);
+        }
+
         @Override
         public <R> R fold(Cases<R> cases) {
             return cases.stateSnapshot(this);
@@ -81,6 +108,8 @@ public sealed interface StoredEntry {
         R checkedBlock(CheckedBlock entry);
 
         R ownTransaction(OwnTransaction entry);
+
+        R dropped(Dropped entry);
 
         R recordSequence(RecordSequence entry);
 

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Direction;
+import org.kindling.peer.boundary.DroppedTransaction;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LinkId;
@@ -301,6 +302,11 @@ final class Fingerprint
         kind(68);
         entry.book().peers().forEach(peer -> prefix(peer.node().bytes()));
         return this;
+    }
+
+    @Override
+    public Fingerprint dropped(StoredEntry.Dropped entry) {
+        return ids(73, entry.transactions().stream().map(DroppedTransaction::id).toList());
     }
 
     @Override

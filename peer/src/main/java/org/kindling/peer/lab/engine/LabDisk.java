@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Archive;
+import org.kindling.peer.boundary.DroppedTransaction;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.FrozenChain;
 import org.kindling.peer.boundary.LastFinal;
@@ -222,7 +223,8 @@ public final class LabDisk implements Archive {
                 synced.signed.and(elsewhere),
                 Optional.ofNullable(synced.lastFinal),
                 List.copyOf(synced.certificates),
-                synced.signed.isBehind(elsewhere) ? Signatures.MISSING : Signatures.ON_DISK);
+                synced.signed.isBehind(elsewhere) ? Signatures.MISSING : Signatures.ON_DISK,
+                synced.dropped);
     }
 
     @Override
@@ -239,6 +241,7 @@ public final class LabDisk implements Archive {
     private static final class SyncedContent implements StoredEntry.Cases<SyncedContent> {
         private final Map<Hash, Block> blocks = new LinkedHashMap<>();
         private final Map<Hash, Transaction> transactions = new LinkedHashMap<>();
+        private List<DroppedTransaction> dropped = List.of();
         private SavedAddressBook book = SavedAddressBook.nothing();
         private @Nullable Snapshot snapshot;
         private long sequence;
@@ -251,6 +254,7 @@ public final class LabDisk implements Archive {
             SyncedContent copy = new SyncedContent();
             copy.blocks.putAll(blocks);
             copy.transactions.putAll(transactions);
+            copy.dropped = dropped;
             copy.book = book;
             copy.snapshot = snapshot;
             copy.sequence = sequence;
@@ -270,6 +274,12 @@ public final class LabDisk implements Archive {
         @Override
         public SyncedContent ownTransaction(StoredEntry.OwnTransaction entry) {
             transactions.putIfAbsent(entry.transaction().id(), entry.transaction());
+            return this;
+        }
+
+        @Override
+        public SyncedContent dropped(StoredEntry.Dropped entry) {
+            dropped = entry.transactions();
             return this;
         }
 

@@ -105,6 +105,11 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     }
 
     @Override
+    public OwnStatements dropped(StoredEntry.Dropped storedEntry) {
+        return this;
+    }
+
+    @Override
     public OwnStatements recordSequence(StoredEntry.RecordSequence storedEntry) {
         sequenceOnDisk = Math.max(sequenceOnDisk, storedEntry.sequence());
         return this;

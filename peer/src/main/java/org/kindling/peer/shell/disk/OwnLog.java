@@ -89,6 +89,10 @@ final class OwnLog implements Closeable {
         return List.copyOf(places.keySet());
     }
 
+    boolean contains(Hash transaction) {
+        return places.containsKey(transaction);
+    }
+
     /** Those of these transactions that are in the log. */
     List<Transaction> find(List<Hash> ids) throws IOException {
         return read(ids.stream().map(places::get).filter(Objects::nonNull).toList());

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Archive;
+import org.kindling.peer.boundary.DroppedTransaction;
 import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.peer.boundary.LastFinal;
 import org.kindling.peer.boundary.LastSigned;
@@ -35,6 +36,7 @@ public final class Store implements Closeable {
     private final BlockLog blocks;
     private final OwnLog own;
     private final SmallFile addressBook;
+    private final SmallFile dropped;
     private final SnapshotStore snapshotStore;
     private final Index index;
     private final SettledTransactions settled = new SettledTransactions();
@@ -52,6 +54,7 @@ public final class Store implements Closeable {
         this.blocks = blocks;
         this.own = own;
         this.addressBook = addressBook;
+        this.dropped = new SmallFile(addressBook.path().resolveSibling(FolderInventory.DROPPED), reports);
         this.snapshotStore = snapshotStore;
         this.index = index;
         this.reports = reports;
@@ -101,12 +104,23 @@ public final class Store implements Closeable {
         }
     }
 
+    private List<DroppedTransaction> savedDropped() {
+        try {
+            return DroppedFile.decode(dropped.read().orElse(new byte[0]));
+        } catch (MalformedException e) {
+            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, dropped.path(), String.valueOf(e.getMessage())));
+            return List.of();
+        }
+    }
+
     /** Reads the data of the previous run; must be called before anything is written. */
     public RecoveredState recoveredState() throws IOException {
         Optional<Snapshot> snapshot = new LongReplay(spec, blocks, snapshotStore, reports)
                 .run(snapshotStore.newest(blocks.headers(), blocks.frozen()));
         List<Transaction> transactions = own.transactions();
         snapshot.ifPresent(newest -> settled.note(newest, transactions));
+        List<DroppedTransaction> droppedBefore = savedDropped();
+        settled.dropped(droppedBefore);
         return new RecoveredState(
                 blocks.headers(),
                 snapshot,
@@ -115,7 +129,9 @@ public final class Store implements Closeable {
                 own.sequence(),
                 own.lastSigned(),
                 own.lastFinal(),
-                own.takeCertificates());
+                own.takeCertificates(),
+                RecoveredState.Signatures.ON_DISK,
+                droppedBefore);
     }
 
     /** All persisted blocks. */
@@ -154,11 +170,15 @@ public final class Store implements Closeable {
             blocks.freeze(page);
         }
         own.append(batch.transactions, batch.sequence, batch.signed, batch.finals);
+        if (batch.dropped != null) {
+            settled.dropped(batch.dropped);
+            dropped.write(DroppedFile.encode(batch.dropped));
+        }
         if (batch.book != null) {
             write(batch.book);
         }
         if (batch.snapshot != null) {
-            snapshotStore.write(batch.snapshot);
+            snapshotStore.write(batch.snapshot.snapshot());
             settled.forget(batch.snapshot, own);
         }
         settled.proceed(own);
@@ -220,7 +240,8 @@ public final class Store implements Closeable {
         private LastSigned signed = LastSigned.NOTHING;
         private final List<LastFinal> finals = new ArrayList<>();
         private @Nullable SavedAddressBook book;
-        private @Nullable Snapshot snapshot;
+        private @Nullable List<DroppedTransaction> dropped;
+        private StoredEntry.@Nullable StateSnapshot snapshot;
         private final List<FrozenPage> pages = new ArrayList<>();
 
         @Override
@@ -232,6 +253,12 @@ public final class Store implements Closeable {
         @Override
         public Batch ownTransaction(StoredEntry.OwnTransaction entry) {
             transactions.add(entry.transaction());
+            return this;
+        }
+
+        @Override
+        public Batch dropped(StoredEntry.Dropped entry) {
+            dropped = entry.transactions();
             return this;
         }
 
@@ -249,7 +276,7 @@ public final class Store implements Closeable {
 
         @Override
         public Batch stateSnapshot(StoredEntry.StateSnapshot entry) {
-            snapshot = entry.snapshot();
+            snapshot = entry;
             return this;
         }
 

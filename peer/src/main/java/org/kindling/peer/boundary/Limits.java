@@ -434,6 +434,10 @@ public record Limits(
         return new Limits(other, discovery, standIn, gossip, mempool, chain, sync, mining);
     }
 
+    public Limits withMempool(Mempool other) {
+        return new Limits(links, discovery, standIn, gossip, other, chain, sync, mining);
+    }
+
     public Limits withChain(Chain other) {
         return new Limits(links, discovery, standIn, gossip, mempool, other, sync, mining);
     }

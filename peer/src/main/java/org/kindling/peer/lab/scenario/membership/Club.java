@@ -33,6 +33,9 @@ import org.kindling.protocol.membership.MembershipRules;
 
 /** The machines and keys of a simulated network with members. */
 final class Club {
+    /** Transactions in a mempool. Rationale: few enough that a step can fill it. */
+    static final int MEMPOOL_MAX = 400;
+
     private static final Height LAST = Height.of(1_000_000);
     private static final int FOUNDING_PEERS = 16;
 

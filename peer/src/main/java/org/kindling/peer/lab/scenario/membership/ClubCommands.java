@@ -29,7 +29,8 @@ final class ClubCommands {
     /** More than a mempool takes of one sender. */
     private static final int MANY_RECORDS = 200;
 
-    private static final int MANY_ONE_IN = 6;
+    private static final int RECORDS_A_SLOT = 50;
+    private static final int MANY_ONE_IN = 4;
 
     private final Club club;
     private final List<Invitation> invitations = new ArrayList<>();
@@ -81,8 +82,8 @@ final class ClubCommands {
                 case READMIT -> readmit();
                 case REPLACE_ADMIN -> replaceAdmin();
                 case REPEAT -> previous.ifPresent(decision -> decide(decision.key(), decision.role()));
-                case WRITE -> write(0);
-                case WRITE_WITH_GAP -> write(1);
+                case WRITE -> write();
+                case WRITE_WITH_GAP -> writeWithGap();
                 case STRANGER, STOP, START, RESTART, LOSE_DISK, RESTORE_BACKUP, SET_CLOCK, SPLIT, HEAL ->
                     throw new IllegalArgumentException(step.kind() + " is no command");
             }
@@ -188,14 +189,36 @@ final class ClubCommands {
             return true;
         }
 
-        private void write(int gap) {
-            KeyPair sender = gap == 0 ? place.plan().key() : club.newKey();
-            long first = view.nextNonce(Address.of(sender.publicKey())) + gap;
-            int records = step.target() % MANY_ONE_IN == 0 ? MANY_RECORDS : 1 + step.target() % RECORDS_MAX;
-            for (int i = 0; i < records; i++) {
-                club.submissions().submitRecord(place, sender, first + i);
+        /** A few records, or as many in each of several slots as a program would write. */
+        private void write() {
+            boolean isMany = step.target() % MANY_ONE_IN == 0;
+            int records = isMany ? MANY_RECORDS : 1 + step.target() % RECORDS_MAX;
+            KeyPair sender = place.plan().key();
+            for (int written = 0; written < records; written += RECORDS_A_SLOT) {
+                long first = view.nextNonce(Address.of(sender.publicKey()));
+                for (int i = 0; i < Math.min(records, RECORDS_A_SLOT); i++) {
+                    club.submissions().submitRecord(place, sender, first + i);
+                }
+                club.simulation().run(Slots.of(isMany ? 2 : 0));
             }
-            note(records + " records from nonce " + first + " are written");
+            note(records + " records are written");
+        }
+
+        /** Enough to fill a mempool. In a community network only the keys of members can try. */
+        private void writeWithGap() {
+            List<KeyPair> senders = club.spec().membership().isPrivate()
+                    ? Stream.generate(club::newKey)
+                            .limit(Club.MEMPOOL_MAX / RECORDS_A_SLOT + 1)
+                            .toList()
+                    : List.of(place.plan().key());
+            for (KeyPair sender : senders) {
+                long first = view.nextNonce(Address.of(sender.publicKey())) + 1;
+                for (int i = 0; i < RECORDS_A_SLOT; i++) {
+                    club.submissions().submitRecord(place, sender, first + i);
+                }
+                club.simulation().run(Slots.of(0.25));
+            }
+            note("records are written behind missing nonces");
         }
 
         private void note(String event) {

@@ -14,6 +14,7 @@ import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.engine.StepListener;
@@ -32,6 +33,7 @@ import org.kindling.protocol.ledger.TransactionBody;
 /** Submits the transactions of a club, and follows each acknowledged one to its end. */
 final class ClubSubmissions implements StepListener {
     private static final Height EXPIRY = Height.of(100_000);
+    private static final Set<Fault> NO_ROOM = Set.of(Fault.MEMPOOL_FULL, Fault.TOO_FAST);
 
     private final Simulation simulation;
     private final NetworkSpec spec;
@@ -67,11 +69,18 @@ final class ClubSubmissions implements StepListener {
 
     @Override
     public void reported(ObservedStep observedStep, Fact fact) {
-        if (fact instanceof Fact.SubmissionSettled settled && settled.verdict().isAccepted()) {
-            LabPeer machine = observedStep.peer();
-            Transaction transaction = Objects.requireNonNull(submitted.get(settled.transaction()));
+        if (!(fact instanceof Fact.SubmissionSettled settled)) {
+            return;
+        }
+        LabPeer machine = observedStep.peer();
+        Transaction transaction = Objects.requireNonNull(submitted.get(settled.transaction()));
+        if (settled.verdict().isAccepted()) {
             open.add(new Acknowledged(transaction, machine, machine.disk().replacements()));
             acknowledged++;
+        } else if (transaction.body().payload() instanceof Payload.ChangeMember
+                && settled.verdict().refusal().filter(NO_ROOM::contains).isPresent()) {
+            throw new InvariantViolation(
+                    "a decision always fits", settled.verdict().toString(), machine, simulation, null);
         }
     }
 

@@ -2,6 +2,7 @@ package org.kindling.peer.lab.scenario.membership;
 
 import java.time.Duration;
 import java.util.List;
+import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.lab.engine.PeerPlan;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
@@ -53,6 +54,20 @@ public final class RandomAdministration extends Scenario {
     @Override
     public int founders(int peers) {
         return Math.min(peers, plan.validators());
+    }
+
+    @Override
+    public Limits limits() {
+        Limits.Mempool usual = Limits.standard().mempool();
+        return Limits.standard()
+                .withMempool(new Limits.Mempool(
+                        usual.bytesMax(),
+                        Club.MEMPOOL_MAX,
+                        usual.perSenderMax(),
+                        usual.replacementPercent(),
+                        usual.nonceAheadMax(),
+                        usual.expiryAheadMax(),
+                        usual.unverifiedMax()));
     }
 
     @Override

@@ -68,6 +68,7 @@ final class Routes {
         MemberRoutes members = new MemberRoutes(peer);
         get("/v1/members", members::members);
         get("/v1/members/:key", members::member);
+        get("/v1/members/:key/forecast", members::forecast, "role");
         capsules(new CapsuleMint());
         writeHandlers(new SubmissionHandler(peer), new WriteHandlers(peer), new BanRoutes(peer));
         probes();

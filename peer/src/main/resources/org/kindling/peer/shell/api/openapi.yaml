@@ -156,6 +156,16 @@ paths:
       responses:
         "200": {description: "The key; a role of none if it is unknown", content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
         "400": {$ref: "#/components/responses/Problem"}
+  /v1/members/{key}/forecast:
+    get:
+      operationId: memberForecast
+      summary: "What a decision about a member would do, after the decisions that wait at this peer; changes nothing"
+      parameters:
+        - {name: key, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: role, in: query, required: true, description: "the new role; none removes a member or withdraws an invitation", schema: {type: string, enum: [none, member, validator, admin]}}
+      responses:
+        "200": {description: "The forecast", content: {application/json: {schema: {$ref: "#/components/schemas/Forecast"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
   /v1/mempool:
     get:
       operationId: mempool
@@ -529,6 +539,15 @@ components:
         name: {type: string, maxLength: 64, description: "on the invitation with which it joined"}
         invitation: {$ref: "#/components/schemas/Hash"}
         joined: {$ref: "#/components/schemas/Time"}
+        address: {type: string, description: "of its account"}
+        origin: {type: string, enum: [founding-admin, founding-validator, invitation, promotion], description: "how it first became a member; only in the list, and not for a withdrawn invitation"}
+        countsAsValidator: {type: boolean, description: "whether the ledger counts its turns or votes, or soon will; stays true after a removal until that is final"}
+        contact: {type: string, enum: [not-linked, syncing, synced], description: "how the peer with this key, or its carrier, is linked to this peer, which counts as linked to itself"}
+        voting: {type: boolean, description: "whether it has voted for one of the latest checkpoints"}
+        carrier: {type: string, pattern: "^[0-9a-f]{64}$", description: "node key of the peer that runs with this key as --validator"}
+        carries: {type: string, pattern: "^[0-9a-f]{64}$", description: "the key with which the peer of this node key runs as --validator"}
+        endpoint: {type: string, description: "where its peer may be dialled"}
+        lastSeen: {type: string, format: date-time, description: "latest link, vote or peer record known here; absent if there is none, as for a wallet"}
       additionalProperties: false
     Members:
       type: object
@@ -536,6 +555,38 @@ components:
       properties:
         rules: {$ref: "#/components/schemas/MembershipRules"}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
+        invitations:
+          type: array
+          description: "the invitations that have admitted a member; the ledger knows no others"
+          items:
+            type: object
+            required: [invitation, role, uses, lastHeight, name, approvedBy]
+            properties: {invitation: {$ref: "#/components/schemas/Hash"}, role: {type: string, enum: [member, validator, admin]}, uses: {type: integer, minimum: 1}, lastHeight: {type: integer, minimum: 0}, name: {type: string}, approvedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}}}
+            additionalProperties: false
+        waiting:
+          type: array
+          description: "decisions that are in no block yet"
+          items:
+            type: object
+            required: [id, member, role, sequence, approvedBy, decision]
+            properties: {id: {$ref: "#/components/schemas/Hash"}, member: {$ref: "#/components/schemas/Hash"}, role: {type: string, enum: [none, member, validator, admin]}, sequence: {type: integer, minimum: 0}, approvedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}}, decision: {type: string, description: "its encoding in Base64"}}
+            additionalProperties: false
+      additionalProperties: false
+    Forecast:
+      type: object
+      required: [member, role, before, sequence, changesValidators, validators, needed, absent, finalityStalled]
+      properties:
+        member: {$ref: "#/components/schemas/Member"}
+        role: {type: string, enum: [none, member, validator, admin]}
+        before: {type: string, enum: [none, member, validator, admin], description: "its role after the waiting decisions"}
+        sequence: {type: integer, minimum: 0, description: "the sequence that the decision must name"}
+        changesValidators: {type: boolean}
+        validators: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the validators afterwards"}
+        needed: {type: integer, minimum: 1, description: "how many of them must run, so that blocks become final"}
+        absent: {type: array, items: {$ref: "#/components/schemas/Member"}, description: "present and future validators that do not run, as far as this peer can tell"}
+        finalityStalled: {type: boolean, description: "whether too few of the present validators run, so that no change of validators takes effect"}
+        objection: {type: string, pattern: "^[a-z-]+$", description: "why it should not be signed: ledger-behind, unknown-key, already-removed, same-role, already-waiting, admins-too-few, carries-validator, last-validator, too-few-running, not-linked, not-synced, carries-another-key"}
+        canBeForced: {type: boolean, description: "with an objection: whether the ledger would accept the decision nevertheless"}
       additionalProperties: false
     Network:
       type: object

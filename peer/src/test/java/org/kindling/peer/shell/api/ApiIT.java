@@ -135,6 +135,9 @@ final class ApiIT {
                         .getString("role"))
                 .isEqualTo("none");
         assertThat(get("/v1/members/{key}", "/v1/members/anna").status()).isEqualTo(400);
+        assertThat(get("/v1/members/{key}/forecast", "/v1/members/" + NOWHERE.hex() + "/forecast?role=none")
+                        .text())
+                .contains("this network is open");
         assertThat(get("/v1/activity").json().getInteger("stepSeconds")).isEqualTo(10);
         assertThat(get("/livez").json().getString("status")).isEqualTo("alive");
         assertThat(get("/readyz").json().getString("status")).isEqualTo("ready");

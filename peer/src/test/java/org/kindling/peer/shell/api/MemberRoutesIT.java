@@ -44,6 +44,24 @@ final class MemberRoutesIT {
         }
     }
 
+    @Test
+    void aForecastObjectsToTheRemovalOfTheLastAdministrator() throws Exception {
+        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(folder)) {
+            ApiDescription description =
+                    new ApiDescription(peer.get("/openapi.yaml").text());
+            String path = "/v1/members/" + RICH.publicKey().hex() + "/forecast";
+
+            RawResponse answer = peer.get(path + "?role=none");
+
+            description.holdAgainst("GET", "/v1/members/{key}/forecast", answer);
+            description.holdAgainst("GET", "/v1/members", peer.get("/v1/members"));
+            assertThat(answer.json().getString("objection")).isEqualTo("admins-too-few");
+            assertThat(answer.json().getBoolean("canBeForced")).isFalse();
+            assertThat(peer.get(path).status()).isEqualTo(400);
+            assertThat(peer.get(path + "?role=king").status()).isEqualTo(400);
+        }
+    }
+
     private static Transaction signed(ApiFixture peer, Payload payload) {
         return new TransactionBody(peer.spec.id(), 1, RICH.publicKey(), 0, Amount.ZERO, Height.of(1_000), payload)
                 .sign(RICH);

@@ -1,6 +1,7 @@
 package org.kindling.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,13 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.wallet.PassphraseOption;
+import org.kindling.cli.wallet.WalletFile;
+import org.kindling.peer.shell.disk.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,11 +48,7 @@ final class AdminOption {
             requireMembers(peer);
             for (Path file : files) {
                 KeyPair key = passphrase.readAny(file);
-                String role = peer.ask(client ->
-                                client.read("/v1/members/" + key.publicKey().hex()))
-                        .path("role")
-                        .asText();
-                if (!role.equals("admin")) {
+                if (!isAdmin(key.publicKey(), peer)) {
                     throw new CommandFailed(
                             ExitCode.REFUSED,
                             "the key in '" + file + "' is no administrator of this network; nothing was changed");
@@ -54,6 +57,13 @@ final class AdminOption {
             }
         }
         return keys;
+    }
+
+    private static boolean isAdmin(PublicKey key, PeerOption peer) {
+        return peer.ask(client -> client.read("/v1/members/" + key.hex()))
+                .path("role")
+                .asText()
+                .equals(MemberRole.ADMIN.word());
     }
 
     static JsonNode requireMembers(PeerOption peer) {
@@ -66,11 +76,16 @@ final class AdminOption {
         return rules;
     }
 
-    /** These approvals and those of the administrators here, each once, in ascending order of keys. */
+    /**
+     * The approvals of the administrators here and the earlier ones that still count, each once, in ascending order of
+     * keys.
+     */
     List<Recovery.Approval> approvals(
             List<Recovery.Approval> earlier, PeerOption peer, Function<KeyPair, Recovery.Approval> signature) {
         Map<PublicKey, Recovery.Approval> all = new TreeMap<>();
-        earlier.forEach(approval -> all.put(approval.operator(), approval));
+        earlier.stream()
+                .filter(approval -> isAdmin(approval.operator(), peer))
+                .forEach(approval -> all.put(approval.operator(), approval));
         for (KeyPair key : keys(peer)) {
             all.putIfAbsent(key.publicKey(), signature.apply(key));
         }
@@ -81,8 +96,19 @@ final class AdminOption {
     }
 
     /** How many administrators must still approve. */
-    static int missing(PeerOption peer, boolean isCritical, int approvals) {
-        int needed = isCritical ? requireMembers(peer).path("adminsNeeded").asInt() : 1;
-        return Math.max(0, needed - approvals);
+    static int missing(Roster roster, boolean isCritical, int approvals) {
+        return Math.max(0, roster.needed(isCritical) - approvals);
+    }
+
+    /** Runs an action while no other command signs a transaction with the first key, which sends the decisions. */
+    <T> T exclusively(Supplier<T> action) {
+        Path sender = files.get(0);
+        return WalletFile.exclusively(
+                Files.isDirectory(sender) ? NodeKeyFile.in(sender).path() : sender, action);
+    }
+
+    /** The option as it was given, for commands in messages. */
+    String asTyped() {
+        return files.stream().map(file -> " --admin-key " + ShellWord.of(file)).collect(Collectors.joining());
     }
 }

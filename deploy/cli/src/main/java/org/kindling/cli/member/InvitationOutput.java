@@ -1,16 +1,21 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
 import org.kindling.cli.QrText;
+import org.kindling.cli.node.Await;
 import org.kindling.cli.option.Count;
+import org.kindling.cli.option.Durations;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.peer.Invitation;
@@ -40,17 +45,32 @@ final class InvitationOutput {
         }
     }
 
+    /** Also records the invitation in the data directory, for {@code invite list}. */
     void print(Capsule capsule, PeerOption peer, Printer printer) {
         Grant grant = capsule.invitation().orElseThrow().grant();
         Grant.Content content = grant.content();
+        KnownInvitation invitation = KnownInvitation.of(grant);
+        Roster roster = Roster.of(peer, printer);
+        Duration left = roster.timeLeft(invitation);
         int missing = AdminOption.missing(
-                peer, content.role() != MemberRole.MEMBER, grant.approvals().size());
+                roster, content.role() != MemberRole.MEMBER, grant.approvals().size());
+        Optional<Prediction> prediction = content.role() == MemberRole.VALIDATOR
+                ? Prediction.ask(peer, content.invitation(), Optional.of(content.role()))
+                : Optional.empty();
         String text = capsule.text();
         if (save != null) {
             NewFile.write(save, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
         }
+        peer.folder().map(InvitationRecords::in).ifPresent(records -> record(invitation, records, printer));
         if (printer.isJson()) {
-            printer.json(json(capsule, text, missing));
+            ObjectNode shape = invitation
+                    .json()
+                    .put("capsule", text)
+                    .put("missingApprovals", missing)
+                    .put("secondsLeft", left.toSeconds());
+            prediction.ifPresent(known ->
+                    shape.set("forecast", known.json().deepCopy().without(List.of("objection", "canBeForced"))));
+            printer.json(shape);
         } else if (save == null) {
             printer.line(text);
         }
@@ -59,7 +79,15 @@ final class InvitationOutput {
         }
         String named = save == null ? "CAPSULE" : ShellWord.of(save);
         printer.message("admits " + Count.of(content.uses(), content.role().word()) + " until block " + content.last()
-                + "; whoever has it can use it, so send it only to them");
+                + ": about " + Durations.approximate(left) + ", counted only while the network runs and makes blocks");
+        printer.message("it works for any holder, so send it as you would send a password");
+        if (content.role() == MemberRole.VALIDATOR) {
+            printer.message(
+                    "the holder becomes a validator only once its peer is linked and has all blocks; from then on"
+                            + " that peer must keep running");
+            prediction.ifPresent(known ->
+                    new Effects(roster, known).ofInvitation(content.uses()).forEach(printer::message));
+        }
         printer.message(
                 missing == 0
                         ? "to join with it: kindling peer --join " + named + " --data DIR"
@@ -69,16 +97,12 @@ final class InvitationOutput {
         Invitation.warning(text).ifPresent(printer::message);
     }
 
-    private static ObjectNode json(Capsule capsule, String text, int missing) {
-        Grant.Content content = capsule.invitation().orElseThrow().grant().content();
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("capsule", text)
-                .put("invitation", content.invitation().hex())
-                .put("role", content.role().word())
-                .put("uses", content.uses())
-                .put("lastHeight", content.last().value())
-                .put("name", content.name())
-                .put("missingApprovals", missing);
+    private static void record(KnownInvitation invitation, InvitationRecords records, Printer printer) {
+        try {
+            records.add(invitation);
+        } catch (IOException e) {
+            printer.message("warning: 'kindling invite list' shows this invitation only once it is used, because '"
+                    + records.file() + "' cannot be written: " + Await.reason(e));
+        }
     }
 }

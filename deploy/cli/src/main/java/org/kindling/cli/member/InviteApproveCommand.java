@@ -5,6 +5,7 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.membership.Grant;
@@ -44,6 +45,7 @@ final class InviteApproveCommand implements Runnable {
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.REFUSED, "this capsule contains no invitation, so there is nothing to approve"));
         Grant grant = invitation.grant();
+        requireUsable(grant);
         List<Recovery.Approval> approvals =
                 admin.approvals(grant.approvals(), peer, key -> grant.content().sign(key));
         output.print(
@@ -52,5 +54,22 @@ final class InviteApproveCommand implements Runnable {
                         .cutToFit(),
                 peer,
                 printer);
+    }
+
+    private void requireUsable(Grant grant) {
+        Roster roster = Roster.of(peer, printer);
+        roster.requireSameNetwork(grant.content().network(), "invitation");
+        KnownInvitation invitation = KnownInvitation.of(grant);
+        roster.learn(invitation);
+        KnownInvitation.State state = roster.state(invitation);
+        if (!state.isPending()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            roster.label(invitation.key()) + " is "
+                                    + Slug.of(state).replace('-', ' ')
+                                    + ", so an approval has no effect; create another one with: kindling invite create")
+                    .because("invitation-" + Slug.of(state));
+        }
+        printer.message("approving " + roster.label(invitation.key()));
     }
 }

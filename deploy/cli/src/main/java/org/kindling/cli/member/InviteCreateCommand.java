@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
             "  kindling invite create --data me --admin-key club/founder.wallet --role validator",
             "",
             "The invited person runs: kindling peer --join CAPSULE --data DIR",
-            "To withdraw an invitation: kindling member revoke CAPSULE"
+            "'kindling invite list' shows the open invitations; 'kindling member revoke' withdraws one."
         })
 final class InviteCreateCommand implements Runnable {
     @Mixin
@@ -77,14 +77,16 @@ final class InviteCreateCommand implements Runnable {
             names = "--expires",
             defaultValue = "7d",
             paramLabel = "TIME",
-            description = "How long it is valid, such as 1h or 7d (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long it is valid, such as 1h or 7d. It is counted in blocks, so this time runs only while"
+                            + " the network makes blocks (default: ${DEFAULT-VALUE}).")
     private String expires;
 
     @Option(
             names = "--name",
             defaultValue = "",
             paramLabel = "NAME",
-            description = "Whom it is for; all members can read this name.")
+            description = "Name of the new member; all members can read it.")
     private String name;
 
     static final class Uses implements ITypeConverter<Integer> {

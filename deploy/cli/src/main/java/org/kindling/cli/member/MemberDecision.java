@@ -1,11 +1,11 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
@@ -13,15 +13,16 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.option.Count;
 import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.wallet.TransactionSender;
+import org.kindling.peer.boundary.Forecast.Objection;
 import org.kindling.protocol.MalformedException;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Transaction;
@@ -29,10 +30,13 @@ import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipCodec;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** A decision about a member: approved here, and submitted once enough administrators have approved. */
+/** A decision about a member: predicted, approved here, and submitted once enough administrators have approved. */
 final class MemberDecision {
     private static final String SCHEME = "kindling-decision:";
+    private static final String UNUSED_INVITATION =
+            "to withdraw an unused invitation that was created elsewhere, name its text or file, or its key with --force";
 
     @Mixin
     private Printer printer;
@@ -52,61 +56,187 @@ final class MemberDecision {
     @Mixin
     private WaitTargetOption waiting;
 
-    JsonNode status(PublicKey key) {
-        return peer.ask(client -> client.read("/v1/members/" + key.hex()));
-    }
+    @Option(
+            names = "--force",
+            description = "Sign although the command objects, even if blocks or finality may stop for good.")
+    private boolean isForced;
 
-    /** @param role empty to remove the member */
-    void decide(PublicKey member, Optional<MemberRole> role) {
-        String network =
-                peer.ask(client -> client.read("/v1/network")).path("id").asText();
-        MemberChange.Content content = new MemberChange.Content(
-                new NetworkId(Hash.fromHex(network)),
-                member,
-                role,
-                status(member).path("changes").asLong());
-        submit(content, List.of());
+    @Option(names = "--dry-run", description = "State the effect and any objection; sign nothing.")
+    private boolean isDryRun;
+
+    /**
+     * The result of a command.
+     *
+     * @param id of the transaction; empty if none was submitted
+     */
+    private record Outcome(Prediction prediction, ObjectNode shape, Optional<String> id) {}
+
+    /**
+     * @param member as the user names it
+     * @param role empty to remove the member
+     */
+    void decide(String member, Optional<MemberRole> role) {
+        Roster roster = prepare();
+        MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ role.isEmpty());
+        PublicKey key = names.resolve(member);
+        if (role.isPresent() && roster.invitation(key).isPresent()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            roster.label(key) + " is no member; nothing was changed; once it is used, name the member"
+                                    + " as 'kindling member list' shows it")
+                    .because("unknown-member");
+        }
+        finish(roster, admin.exclusively(() -> {
+            Prediction prediction = Prediction.afterContact(peer, token, key, role);
+            boolean isMistyped = role.isPresent()
+                    ? MemberNames.isKey(member) && names.similar(member).isPresent()
+                    : roster.invitation(key).isEmpty();
+            if (prediction.isNewKey() && isMistyped && !isForced) {
+                throw names.unknown(member, role.isPresent() ? "to admit this key, add --force" : UNUSED_INVITATION);
+            }
+            MemberChange.Content content = new MemberChange.Content(roster.network(), key, role, prediction.sequence());
+            return submit(roster, prediction, content, List.of());
+        }));
     }
 
     /** Adds the approval of the administrators here to a decision of others. */
     void approve(String text) {
         MemberChange change = parse(text);
-        submit(change.content(), change.approvals());
+        MemberChange.Content content = change.content();
+        Roster roster = prepare();
+        roster.requireSameNetwork(content.network(), "decision");
+        printer.message("approved so far by "
+                + change.approvals().stream()
+                        .map(approval -> roster.label(approval.operator()))
+                        .collect(Collectors.joining(" and ")));
+        finish(roster, admin.exclusively(() -> {
+            Prediction prediction = Prediction.afterContact(peer, token, content.member(), content.role());
+            return submit(roster, prediction, content, change.approvals());
+        }));
     }
 
-    private void submit(MemberChange.Content content, List<Recovery.Approval> earlier) {
+    /** Reads the keys first, because their files must stay closed while one is locked. */
+    private Roster prepare() {
+        admin.keys(peer);
         waiting.requireReachable(peer);
+        return Roster.of(peer, printer);
+    }
+
+    private Outcome submit(
+            Roster roster, Prediction prediction, MemberChange.Content content, List<Recovery.Approval> earlier) {
+        ObjectNode shape = JsonNodeFactory.instance
+                .objectNode()
+                .put("member", content.member().hex())
+                .put("role", content.role().map(MemberRole::word).orElse("none"));
+        if (prediction.isOfPeer()) {
+            shape.set("forecast", prediction.json());
+        }
+        Optional<Outcome> repeated =
+                prediction.is(Objection.ALREADY_WAITING) ? repeated(prediction, shape) : Optional.empty();
+        if (repeated.isPresent()) {
+            return repeated.get();
+        }
+        check(roster, prediction, content, shape);
+        if (isDryRun) {
+            printer.message("nothing was signed, because of --dry-run");
+            return new Outcome(prediction, shape, Optional.empty());
+        }
         MemberChange change = new MemberChange(content, admin.approvals(earlier, peer, content::sign));
-        String before = status(content.member()).path("role").asText();
-        boolean isCritical = !List.of("none", MemberRole.MEMBER.word()).contains(before)
-                || content.role().filter(role -> role != MemberRole.MEMBER).isPresent();
-        int missing = AdminOption.missing(peer, isCritical, change.approvals().size());
+        shape.put("decision", text(change));
+        int missing = AdminOption.missing(
+                roster, prediction.isCritical(), change.approvals().size());
         if (missing > 0) {
-            printer.result(shape(change).put("missingApprovals", missing), text(change));
             printer.message("nothing was changed yet: " + Count.of(missing, "more administrator")
                     + " must approve this with: kindling member approve TEXT --admin-key FILE --data DIR");
-            return;
+            return new Outcome(prediction, shape.put("missingApprovals", missing), Optional.empty());
         }
         KeyPair sender = admin.keys(peer).get(0);
         Transaction transaction =
                 peer.ask(client -> price.sign(price.next(client, sender), new Payload.ChangeMember(change)));
         TransactionSender.send(transaction, peer, token);
-        String id = transaction.id().hex();
         printer.message("logged by the peer; takes effect with the next block");
-        waiting.untilReported(id, peer, printer);
-        printer.result(shape(change).put("id", id), id);
+        return new Outcome(prediction, shape, Optional.of(transaction.id().hex()));
     }
 
-    private static ObjectNode shape(MemberChange change) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("member", change.content().member().hex())
-                .put("role", change.content().role().map(MemberRole::word).orElse("none"))
-                .put("decision", text(change));
+    /** The decision that waits for a block, as if this command had submitted it. */
+    private Optional<Outcome> repeated(Prediction prediction, ObjectNode shape) {
+        Optional<Roster.Waiting> same = Roster.of(peer, printer).waiting().stream()
+                .filter(other ->
+                        other.member().equals(prediction.key()) && other.role().equals(prediction.role()))
+                .reduce((first, last) -> last);
+        return same.map(decision -> {
+            printer.message("this decision already waits for a block, so no second one was signed; blocks are made only"
+                    + " while a validator runs");
+            shape.put("decision", text(Base64.getDecoder().decode(decision.encoded())))
+                    .put("alreadyWaiting", true);
+            return new Outcome(prediction, shape, Optional.of(decision.id()));
+        });
+    }
+
+    /** States the effect, and fails if there is an objection that {@code --force} does not override. */
+    private void check(Roster roster, Prediction prediction, MemberChange.Content content, ObjectNode shape) {
+        String options = admin.asTyped()
+                + peer.folder().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
+        Objections objections = new Objections(roster, prediction, options);
+        Optional<String> objection = objections.words();
+        boolean isPossible = objection.isEmpty() || prediction.canBeForced();
+        if (isPossible) {
+            objections.requireSequence(content.sequence());
+            new Effects(roster, prediction).ofDecision(isOwnPeer(prediction)).forEach(printer::message);
+        }
+        if (objection.isPresent() && isPossible && isForced) {
+            printer.message("warning: " + objection.get() + "; --force overrides this");
+        } else if (objection.isPresent()) {
+            if (isDryRun && printer.isJson()) {
+                printer.json(shape);
+            }
+            throw objections.refusal(objection.get());
+        }
+    }
+
+    private boolean isOwnPeer(Prediction prediction) {
+        String node = peer.ask(client -> client.read("/v1/status")).path("node").asText();
+        return NodeId.of(prediction.key()).hex().equals(node);
+    }
+
+    /** Waits if asked to. The id is printed also if that fails, because the decision was submitted. */
+    private void finish(Roster roster, Outcome outcome) {
+        if (outcome.id().isEmpty()) {
+            if (printer.isJson() || outcome.shape().has("decision")) {
+                printer.result(outcome.shape(), outcome.shape().path("decision").asText());
+            }
+            return;
+        }
+        String id = outcome.id().get();
+        try {
+            if (!isDryRun) {
+                requireVisible(roster, outcome.prediction(), id);
+                waiting.untilReported(id, peer, printer);
+            }
+        } finally {
+            printer.result(outcome.shape().put("id", id), id);
+        }
+    }
+
+    /** A peer that removes itself from a private network never sees the blocks that {@code --wait} needs. */
+    private void requireVisible(Roster roster, Prediction prediction, String id) {
+        boolean isBlind = roster.isPrivate() && prediction.role().isEmpty() && !prediction.keepsLinks();
+        if (waiting.needsBlocks() && isBlind && isOwnPeer(prediction)) {
+            throw new CommandFailed(
+                            ExitCode.NOT_READY,
+                            "the removal was submitted, but this peer receives no blocks after it, so --wait cannot"
+                                    + " follow it here; ask the peer of another member: kindling tx " + id
+                                    + " --data DIR")
+                    .because("own-peer-removed");
+        }
     }
 
     private static String text(MemberChange change) {
-        return SCHEME + Base64.getUrlEncoder().withoutPadding().encodeToString(MembershipCodec.encode(change));
+        return text(MembershipCodec.encode(change));
+    }
+
+    private static String text(byte[] encoded) {
+        return SCHEME + Base64.getUrlEncoder().withoutPadding().encodeToString(encoded);
     }
 
     private static MemberChange parse(String text) {

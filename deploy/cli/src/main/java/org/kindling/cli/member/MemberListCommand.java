@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.kindling.cli.Printer;
+import org.kindling.cli.option.Durations;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.protocol.Printable;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,13 +15,14 @@ import picocli.CommandLine.Option;
 /** {@code kindling member list}. */
 @Command(
         name = "list",
-        description = "List the members, with the name on the invitation of each.",
+        description = {
+            "List the members: their roles, where they come from, and when this peer last saw them.",
+            "The short keys name members in other commands; --json has the whole keys."
+        },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  kindling member list --data me", "  kindling member list --data me --all --json"})
 final class MemberListCommand implements Runnable {
-    private static final int NAME_CHARACTERS_MAX = 64;
-
     @Mixin
     private Printer printer;
 
@@ -31,27 +34,72 @@ final class MemberListCommand implements Runnable {
 
     @Override
     public void run() {
-        AdminOption.requireMembers(peer);
-        JsonNode answer = peer.ask(client -> client.read("/v1/members"));
+        Roster roster = Roster.of(peer, printer);
         if (printer.isJson()) {
-            printer.json(answer);
+            printer.json(roster.answer());
             return;
         }
         List<List<String>> rows = new ArrayList<>();
-        for (JsonNode member : answer.path("members")) {
-            String role = member.path("role").asText();
-            if (areAllListed || !role.equals("none")) {
+        for (JsonNode member : roster.answer().path("members")) {
+            PublicKey key = Roster.key(member.path("key"));
+            if (areAllListed || roster.role(key).isPresent() || isLeaving(member)) {
                 rows.add(List.of(
-                        member.path("key").asText(),
-                        role.equals("none") ? member.path("withdrawn").asBoolean() ? "withdrawn" : "removed" : role,
-                        day(member.path("joined").asText()),
-                        Printable.of(member.path("name").asText("founder"), NAME_CHARACTERS_MAX)));
+                        roster.shortKey(key),
+                        role(member),
+                        roster.invitation(key).map(KnownInvitation::name).orElse(roster.name(key)),
+                        origin(member),
+                        seen(member),
+                        machine(roster, member),
+                        roster.address(key)));
             }
         }
-        printer.table(List.of("key", "role", "joined", "name"), rows);
+        printer.table(List.of("key", "role", "name", "origin", "last seen", "peer", "address"), rows);
+        for (Roster.Waiting decision : roster.waiting()) {
+            printer.message("waits for a block: " + roster.label(decision.member())
+                    + decision.role()
+                            .map(role -> " becomes " + Effects.noun(role))
+                            .orElse(" is removed"));
+        }
     }
 
-    private static String day(String time) {
-        return time.isEmpty() ? "at the start" : time.substring(0, time.indexOf('T'));
+    private static boolean isLeaving(JsonNode member) {
+        return member.path("countsAsValidator").asBoolean()
+                && !member.path("role").asText().equals(MemberRole.VALIDATOR.word());
+    }
+
+    private static String role(JsonNode member) {
+        String role = member.path("role").asText();
+        String ended = member.path("withdrawn").asBoolean() ? "withdrawn" : "removed";
+        return (role.equals("none") ? ended : role) + (isLeaving(member) ? ", still votes" : "");
+    }
+
+    private static String origin(JsonNode member) {
+        String time = member.path("joined").asText();
+        String day = time.isEmpty() ? "" : " " + time.substring(0, time.indexOf('T'));
+        return switch (member.path("origin").asText()) {
+            case "founding-admin" -> "founding admin";
+            case "founding-validator" -> "founding validator";
+            case "promotion" -> "promoted" + day;
+            default -> member.has("invitation") ? "invited" + day : "-";
+        };
+    }
+
+    private static String seen(JsonNode member) {
+        String contact = member.path("contact").asText();
+        if (contact.equals("syncing")) {
+            return "now, syncing";
+        }
+        return contact.equals("synced") || member.path("voting").asBoolean()
+                ? "now"
+                : Roster.unseenFor(member)
+                        .map(age -> Durations.approximate(age) + " ago")
+                        .orElse("-");
+    }
+
+    private static String machine(Roster roster, JsonNode member) {
+        if (member.has("carrier")) {
+            return "runs on " + roster.shortKey(Roster.key(member.path("carrier")));
+        }
+        return member.has("carries") ? "carries " + roster.shortKey(Roster.key(member.path("carries"))) : "-";
     }
 }

@@ -1,7 +1,6 @@
 package org.kindling.cli.member;
 
 import java.util.Optional;
-import org.kindling.cli.wallet.StakeTransactions;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,17 +10,21 @@ import picocli.CommandLine.Parameters;
 /** {@code kindling member promote}: gives a member another role. */
 @Command(
         name = "promote",
-        description = "Give a member another role, or make a key a member.",
+        description = {
+            "Give a member another role, or make a key a member.",
+            "States the effect before it signs, and refuses a step that would stop blocks or finality. A validator is"
+                    + " appointed only if its peer is linked and has all blocks."
+        },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling member promote KEY --role validator --data me --admin-key club/founder.wallet",
+            "  kindling member promote Anna --role validator --data me --admin-key club/founder.wallet",
             "  kindling member promote new-admin.wallet --role admin --data me --admin-key club/founder.wallet",
             "",
-            "'kindling member list' shows the keys. A removed member returns with --role member."
+            "'kindling member list' shows the members. A removed member returns with --role member."
         })
 final class MemberPromoteCommand implements Runnable {
-    @Parameters(paramLabel = "KEY|FILE", description = "Key of the member (64 hex digits), or its wallet file.")
+    @Parameters(paramLabel = "MEMBER", description = "The member: " + MemberNames.FORMS + ".")
     private String member;
 
     @Option(
@@ -38,6 +41,6 @@ final class MemberPromoteCommand implements Runnable {
 
     @Override
     public void run() {
-        decision.decide(StakeTransactions.validator(member), Optional.of(role));
+        decision.decide(member, Optional.of(role));
     }
 }

@@ -1,10 +1,6 @@
 package org.kindling.cli.member;
 
 import java.util.Optional;
-import org.kindling.cli.peer.Invitation;
-import org.kindling.cli.wallet.StakeTransactions;
-import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.identity.Capsule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -14,23 +10,21 @@ import picocli.CommandLine.Parameters;
         name = "revoke",
         description = {
             "Remove a member, or withdraw an invitation.",
-            "All peers close their links to a removed member with the next block, and a removed validator loses its vote"
-                    + " when that block is final."
+            "States the effect before it signs, and refuses a step that would stop blocks or finality. A member keeps its"
+                    + " links until the block with its removal, a validator until the change is final."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling member revoke KEY --data me --admin-key club/founder.wallet",
+            "  kindling member revoke Anna --data me --admin-key club/founder.wallet",
+            "  kindling member revoke 1f0c22ab --dry-run --data me --admin-key club/founder.wallet",
             "  kindling member revoke kindling:… --data me --admin-key club/founder.wallet",
             "",
-            "A removed member that still has an invitation for several members could join again with a new data"
-                    + " directory; withdraw that invitation too. 'kindling member list --json' shows its key."
+            "A used invitation for one names the member that it admitted. Any other invitation is withdrawn, and the"
+                    + " members that it admitted stay."
         })
 final class MemberRevokeCommand implements Runnable {
-    @Parameters(
-            paramLabel = "KEY|FILE|CAPSULE",
-            description =
-                    "Key of the member or the invitation (64 hex digits), a wallet file, or the invitation itself.")
+    @Parameters(paramLabel = "MEMBER", description = "The member or the invitation: " + MemberNames.FORMS + ".")
     private String member;
 
     @Mixin
@@ -38,12 +32,6 @@ final class MemberRevokeCommand implements Runnable {
 
     @Override
     public void run() {
-        decision.decide(key(), Optional.empty());
-    }
-
-    private PublicKey key() {
-        return member.strip().startsWith(Capsule.SCHEME)
-                ? Invitation.invitationIn(member).grant().content().invitation()
-                : StakeTransactions.validator(member);
+        decision.decide(member, Optional.empty());
     }
 }

@@ -2,6 +2,7 @@ package org.kindling.cli.member;
 
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Optional;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -10,11 +11,15 @@ import picocli.CommandLine.TypeConversionException;
 final class RoleConverter implements ITypeConverter<MemberRole> {
     @Override
     public MemberRole convert(String text) {
-        return Arrays.stream(MemberRole.values())
-                .filter(role -> role.word().equalsIgnoreCase(text.strip()))
-                .findFirst()
-                .orElseThrow(
+        return of(text).orElseThrow(
                         () -> new TypeConversionException("'" + text + "' is no role; use member, validator or admin"));
+    }
+
+    /** Empty for any other word, such as {@code none} in the API. */
+    static Optional<MemberRole> of(String word) {
+        return Arrays.stream(MemberRole.values())
+                .filter(role -> role.word().equalsIgnoreCase(word.strip()))
+                .findFirst();
     }
 
     /** For shell completion. */

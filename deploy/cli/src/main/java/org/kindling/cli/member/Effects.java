@@ -1,0 +1,135 @@
+package org.kindling.cli.member;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.kindling.cli.option.Count;
+import org.kindling.cli.option.Durations;
+import org.kindling.peer.boundary.Forecast;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.membership.MemberRole;
+
+/** What a decision or an invitation does, in sentences for an administrator. */
+record Effects(Roster roster, Prediction prediction) {
+    static String noun(MemberRole role) {
+        return switch (role) {
+            case MEMBER -> "an ordinary member";
+            case VALIDATOR -> "a validator";
+            case ADMIN -> "an administrator";
+        };
+    }
+
+    /** @param isOwnPeer whether the decision concerns the peer that the command talks to */
+    List<String> ofDecision(boolean isOwnPeer) {
+        List<String> lines = new ArrayList<>(List.of(deed()));
+        if (!prediction.isOfPeer()) {
+            lines.add("warning: the peer is of an older version and cannot predict whether blocks stay final; check"
+                    + " yourself that more than two thirds of the validators run afterwards");
+        }
+        if (prediction.changesValidators()) {
+            lines.addAll(validators());
+        }
+        if (prediction.changesValidators() && prediction.isFinalityStalled()) {
+            lines.add("warning: too few validators vote now, so no block becomes final, and this change takes effect"
+                    + " only when enough of them are back");
+        }
+        if (prediction.before().equals(Optional.of(MemberRole.ADMIN))) {
+            lines.add(endingInvitations());
+        }
+        if (prediction.role().isEmpty()) {
+            openInvitation().ifPresent(lines::add);
+            if (isOwnPeer && roster.isPrivate()) {
+                lines.add("this is the peer that the command talks to: once removed, it receives no more blocks");
+            }
+        }
+        return lines;
+    }
+
+    /** For an invitation of so many validators. */
+    List<String> ofInvitation(int uses) {
+        int count = prediction.validators().size() - 1 + uses;
+        List<JsonNode> absent = prediction.absent().stream()
+                .filter(entry -> !Roster.key(entry.path("key")).equals(prediction.key()))
+                .toList();
+        return List.of((uses == 1 ? "then " : "once all have joined, ") + quorum(count) + absences(absent));
+    }
+
+    private String deed() {
+        PublicKey key = prediction.key();
+        String label = roster.label(key);
+        Optional<MemberRole> before = prediction.before();
+        if (prediction.role().isPresent()) {
+            String was = before.map(role -> " instead of " + noun(role))
+                    .orElse(prediction.sequence() > 0 ? " again" : "; the network does not know this key yet");
+            return "this makes " + label + " " + noun(prediction.role().get()) + was;
+        }
+        if (before.isPresent()) {
+            return "this removes " + label + ", " + noun(before.get());
+        }
+        int admitted = roster.admittedBy(key).size();
+        return "this withdraws " + (roster.invitation(key).isPresent() ? "" : "any invitation with ") + label
+                + (admitted == 0
+                        ? "; it removes no member"
+                        : "; it has admitted " + Count.of(admitted, "member") + ", and removes none");
+    }
+
+    private List<String> validators() {
+        List<PublicKey> after = prediction.validators();
+        if (after.isEmpty()) {
+            return List.of("then no validator remains");
+        }
+        String quorum = "then " + quorum(after.size()) + absences(prediction.absent());
+        boolean isAbsent = prediction.absent().stream()
+                .anyMatch(entry -> Roster.key(entry.path("key")).equals(prediction.key()));
+        if (after.contains(prediction.key()) || isAbsent) {
+            return List.of(quorum);
+        }
+        JsonNode member = prediction.member();
+        PublicKey machine = member.has("carrier") ? Roster.key(member.path("carrier")) : prediction.key();
+        return List.of(
+                quorum,
+                "the peer of " + roster.label(machine) + " must keep running until the change is final; until then"
+                        + " 'kindling member list' shows that " + roster.shortKey(prediction.key()) + " still votes");
+    }
+
+    private static String quorum(int validators) {
+        return Forecast.needed(validators) + " of " + Count.of(validators, "validator") + " must run";
+    }
+
+    private String absences(List<JsonNode> absent) {
+        return absent.stream().map(entry -> "; " + absence(entry)).collect(Collectors.joining());
+    }
+
+    private String absence(JsonNode entry) {
+        String label = roster.label(Roster.key(entry.path("key")));
+        if (!entry.path("contact").asText().equals("not-linked")) {
+            return label + " is linked but does not vote";
+        }
+        return label
+                + Roster.unseenFor(entry)
+                        .map(age -> " has not been seen for " + Durations.approximate(age))
+                        .orElse(" has never been seen by this peer");
+    }
+
+    private String endingInvitations() {
+        String known = roster.dependingOn(prediction.key()).stream()
+                .map(invitation -> roster.label(invitation.key()))
+                .collect(Collectors.joining(", "));
+        return "the invitations that need its approval admit no more members"
+                + (known.isEmpty() ? "" : ", among them " + known) + "; members that have joined stay";
+    }
+
+    /** A warning if the invitation with which the member joined would admit it again under a new key. */
+    Optional<String> openInvitation() {
+        JsonNode key = roster.entry(prediction.key()).path("invitation");
+        return Optional.of(key)
+                .filter(JsonNode::isTextual)
+                .flatMap(hex -> roster.invitation(Roster.key(hex)))
+                .filter(invitation -> roster.state(invitation) == KnownInvitation.State.OPEN)
+                .map(invitation -> "its invitation still admits " + Count.of(roster.usesLeft(invitation), "more member")
+                        + ", also this one with a new data directory; to withdraw it: kindling member revoke "
+                        + roster.shortKey(invitation.key()) + " --admin-key FILE --data DIR");
+    }
+}

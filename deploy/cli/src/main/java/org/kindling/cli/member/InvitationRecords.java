@@ -1,0 +1,74 @@
+package org.kindling.cli.member;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.kindling.cli.NewFile;
+
+/**
+ * The invitations that were created or approved with one data directory, one JSON object a line, without secrets.
+ *
+ * <p>Rationale: the ledger learns of an invitation only when it is used. Lines are only appended, so commands at the
+ * same time lose none, and a line that a crash has cut is skipped.
+ */
+record InvitationRecords(Path file) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static InvitationRecords in(Path data) {
+        return new InvitationRecords(data.resolve("invitations.jsonl"));
+    }
+
+    /** Oldest first; an invitation has another line for each approval. */
+    List<KnownInvitation> read() throws IOException {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .flatMap(line -> parse(line).stream())
+                    .toList();
+        } catch (NoSuchFileException none) {
+            return List.of();
+        }
+    }
+
+    static Optional<KnownInvitation> parse(String line) {
+        try {
+            return KnownInvitation.of(JSON.readTree(line));
+        } catch (JsonProcessingException cut) {
+            return Optional.empty();
+        }
+    }
+
+    void add(KnownInvitation invitation) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(NewFile.PRIVATE)))) {
+            // The line break comes first, so that it also ends a line that was cut.
+            ByteBuffer line = StandardCharsets.UTF_8.encode("\n" + invitation.json());
+            while (line.hasRemaining()) {
+                channel.write(line);
+            }
+            channel.force(true);
+        }
+        // The user of a service must still be able to back up its directory after root has run the command.
+        UserPrincipal owner = Files.getOwner(file.resolveSibling("."));
+        if (!Files.getOwner(file).equals(owner)) {
+            Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setOwner(owner);
+        }
+    }
+}

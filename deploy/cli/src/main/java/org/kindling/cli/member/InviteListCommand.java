@@ -1,0 +1,79 @@
+package org.kindling.cli.member;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.kindling.cli.Printer;
+import org.kindling.cli.option.Durations;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.protocol.Slug;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code kindling invite list}. */
+@Command(
+        name = "list",
+        description = {
+            "List the invitations that still admit members.",
+            "The ledger knows an invitation only once it is used. An unused one is listed only with the data directory"
+                    + " with which it was created or approved."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling invite list --data me",
+            "  kindling invite list --data me --all --json",
+            "",
+            "To withdraw one: kindling member revoke KEY --admin-key FILE --data DIR"
+        })
+final class InviteListCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Mixin
+    private PeerOption peer;
+
+    @Option(names = "--all", description = "Also list invitations that are used up, expired or withdrawn.")
+    private boolean areAllListed;
+
+    @Override
+    public void run() {
+        Roster roster = Roster.of(peer, printer);
+        List<KnownInvitation> listed = roster.invitations().stream()
+                .filter(invitation -> areAllListed || roster.state(invitation).isPending())
+                .toList();
+        if (printer.isJson()) {
+            ObjectNode answer = JsonNodeFactory.instance.objectNode();
+            ArrayNode shapes = answer.putArray("invitations");
+            listed.forEach(invitation -> shapes.add(json(roster, invitation)));
+            printer.json(answer);
+            return;
+        }
+        printer.table(
+                List.of("key", "role", "state", "used", "expires", "name"),
+                listed.stream().map(invitation -> row(roster, invitation)).toList());
+        printer.message("times run only while blocks are made; unused invitations are listed only if they were created"
+                + " or approved with " + (peer.folder().isPresent() ? "this data directory" : "--data DIR"));
+    }
+
+    private static ObjectNode json(Roster roster, KnownInvitation invitation) {
+        return invitation
+                .json()
+                .put("state", Slug.of(roster.state(invitation)))
+                .put("admitted", roster.admittedBy(invitation.key()).size())
+                .put("secondsLeft", roster.timeLeft(invitation).toSeconds());
+    }
+
+    private static List<String> row(Roster roster, KnownInvitation invitation) {
+        KnownInvitation.State state = roster.state(invitation);
+        return List.of(
+                roster.shortKey(invitation.key()),
+                invitation.role().word(),
+                Slug.of(state),
+                roster.admittedBy(invitation.key()).size() + " of " + invitation.uses(),
+                state.isPending() ? "in " + Durations.approximate(roster.timeLeft(invitation)) : "-",
+                invitation.name());
+    }
+}

@@ -1,0 +1,138 @@
+package org.kindling.cli.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.kindling.cli.CommandOutput;
+import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.node.Await;
+import org.kindling.cli.node.RunningPeer;
+import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.wallet.WalletFile;
+import org.kindling.peer.shell.Facilities;
+import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.disk.NodeKeyFile;
+import org.kindling.tracker.Patience;
+
+/** A private network whose peers and commands run in this process. The peer "me" carries the founding validator. */
+final class Club implements AutoCloseable {
+    private final Path folder;
+    private final Facilities facilities = Facilities.open();
+    private final Map<String, RunningPeer> running = new LinkedHashMap<>();
+
+    /** @param more options of {@code network create} */
+    Club(Path folder, String... more) throws IOException {
+        this.folder = folder;
+        List<String> line = new ArrayList<>(
+                List.of("network", "create", "club", "--profile", "private", "--slot", "500ms", "--out", path("club")));
+        line.addAll(List.of(more));
+        succeeded(CommandOutput.by(line.toArray(String[]::new)));
+        startFounder();
+        awaitRole("me", "member");
+    }
+
+    String path(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    void startFounder() {
+        Path network = folder.resolve("club");
+        start(
+                "me",
+                PeerOptions.in(folder.resolve("me"))
+                        .of(NetworkFiles.read(network))
+                        .invitedBy(Invitation.read(path("club/founders.capsule")))
+                        .validating(WalletFile.read(network.resolve("validator-1.wallet"))));
+    }
+
+    /** Invites a member, whose invitation is then in {@code NAME.invitation}, and waits until it has joined. */
+    void join(String name) throws IOException {
+        succeeded(admin("invite", "create", "--name", name, "--save", path(name + ".invitation")));
+        start(name, PeerOptions.in(folder.resolve(name)).invitedBy(Invitation.read(path(name + ".invitation"))));
+        awaitRole(name, "member");
+    }
+
+    void start(String name) {
+        start(name, PeerOptions.in(folder.resolve(name)));
+    }
+
+    private void start(String name, PeerOptions options) {
+        running.put(name, RunningPeer.start(facilities, options, RunningPeer.ApiAddress.ANY_LOOPBACK_PORT));
+    }
+
+    void stop(String name) {
+        running.remove(name).close();
+    }
+
+    /** Runs a command of the founder with the peer "me". */
+    CommandOutput admin(String... words) {
+        return adminAt("me", words);
+    }
+
+    CommandOutput adminAt(String peer, String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.addAll(List.of("--admin-key", path("club/founder.wallet")));
+        return at(peer, line.toArray(String[]::new));
+    }
+
+    CommandOutput at(String peer, String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.addAll(List.of("--data", path(peer)));
+        return CommandOutput.by(line.toArray(String[]::new));
+    }
+
+    static CommandOutput succeeded(CommandOutput output) {
+        assertThat(output.exitCode()).as(output.err()).isZero();
+        return output;
+    }
+
+    static JsonNode json(CommandOutput output) throws IOException {
+        return new ObjectMapper().readTree(succeeded(output).out());
+    }
+
+    /** The key of a data directory or of a wallet. */
+    String key(String name) {
+        Path path = folder.resolve(name);
+        return name.endsWith(".wallet")
+                ? WalletFile.publicKey(path).hex()
+                : NodeKeyFile.in(path).publicKey().orElseThrow().hex();
+    }
+
+    JsonNode read(String peer, String path) throws IOException {
+        return running.get(peer).client().read(path);
+    }
+
+    /** Waits until "me" lists this data directory or wallet with this role. */
+    void awaitRole(String name, String role) throws IOException {
+        String key = key(name);
+        Patience.until(name + " has the role " + role, () -> {
+            for (JsonNode member : read("me", "/v1/members").path("members")) {
+                if (member.path("key").asText().equals(key)) {
+                    return member.path("role").asText().equals(role);
+                }
+            }
+            return false;
+        });
+    }
+
+    /** Waits until a block that does not exist yet is final. */
+    void awaitFinality(String peer) throws IOException {
+        long height = read(peer, "/v1/head").path("height").asLong();
+        Patience.until(
+                "a block above " + height + " is final",
+                () -> read(peer, "/v1/finality").at("/final/height").asLong() > height);
+    }
+
+    @Override
+    public void close() {
+        RunningPeer.closeAll(List.copyOf(running.values()));
+        Await.result(facilities.close(), "the workers did not stop");
+    }
+}

@@ -1,0 +1,464 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.kindling.cli.ClubMachines.Machine;
+import org.kindling.cli.wallet.WalletFile;
+import org.kindling.peer.boundary.Forecast;
+import org.kindling.peer.lab.scenario.membership.ClubPlan;
+import org.kindling.peer.lab.scenario.membership.ClubStep;
+import org.kindling.protocol.membership.MembershipRules;
+import org.kindling.tracker.Patience;
+
+/**
+ * Performs the steps of a {@link ClubPlan} with real peers and the real commands, none with {@code --force}.
+ *
+ * <p>A validator is switched off, or loses its data, only while enough others run. Splits and wrong clocks are left to
+ * the lab, because they need privileges.
+ */
+final class ProcessClub {
+    private static final int RUNNING_MAX = 7;
+    private static final int FOUNDERS_MAX = 4;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path folder;
+    private final ClubMachines machines;
+    private final ClubPlan plan;
+
+    /** The wallets and data directories that can sign, by their keys. */
+    private final Map<String, Path> signers = new LinkedHashMap<>();
+
+    private final List<JsonNode> invitations = new ArrayList<>();
+
+    /** The transactions since the last {@link #awaitFinality}, and the keys whose roles they change. */
+    private final Set<String> transactions = new HashSet<>();
+
+    private final Set<String> changing = new HashSet<>();
+
+    private Map<String, JsonNode> members = Map.of();
+    private List<String> lastDecision = List.of();
+    private int files;
+
+    ProcessClub(Path folder, ClubMachines machines, ClubPlan plan, String slot) throws Exception {
+        this.folder = folder;
+        this.machines = machines;
+        this.plan = plan;
+        Path club = folder.resolve("club");
+        int founders = Math.min(plan.validators(), FOUNDERS_MAX);
+        String profile = plan.access().name().toLowerCase(Locale.ROOT);
+        require(words(
+                "network create club --profile",
+                profile,
+                "--slot",
+                slot,
+                "--validators",
+                founders,
+                "--admins",
+                plan.admins(),
+                "--out",
+                club));
+        signer(club.resolve("founder.wallet"));
+        for (int i = 2; i <= plan.admins(); i++) {
+            signer(club.resolve("admin-" + i + ".wallet"));
+        }
+        List<Machine> first = new ArrayList<>();
+        for (int i = 1; i <= founders; i++) {
+            Path wallet = club.resolve("validator-" + i + ".wallet");
+            signer(wallet);
+            first.add(machines.add(Optional.of(wallet), "--network", club.toString()));
+        }
+        for (Machine machine : first) {
+            awaitMembership(machine);
+        }
+        awaitFinality();
+    }
+
+    /** @return whether the step had a candidate */
+    boolean perform(ClubStep step) throws Exception {
+        return switch (step.kind()) {
+            case INVITE_MEMBER -> hasRoom() && invite(step, "member", 2) && join(last(invitations));
+            case INVITE_VALIDATOR -> hasRoom() && invite(step, "validator", 1) && join(last(invitations));
+            case INVITE_ONLY -> invite(step, "member", 1);
+            case JOIN ->
+                !invitations.isEmpty()
+                        && hasRoom()
+                        && join(step.target(invitations).orElseThrow());
+            case WITHDRAW ->
+                with(
+                        step.target(invitations),
+                        invitation ->
+                                decide(step, "revoke", invitation.path("file").asText()));
+            case REVOKE -> with(member(step, "member", "validator"), key -> decide(step, "revoke", key));
+            case REVOKE_MISTYPED ->
+                with(member(step, "member", "validator"), key -> isRefused(step, "revoke", mistyped(key)));
+            case PROMOTE -> promote(step, member(step, "member"), "validator");
+            case PROMOTE_ABSENT -> isRefused(step, "promote", newWallet(), "--role", "validator");
+            case DEMOTE -> promote(step, member(step, "validator"), "member");
+            case MAKE_ADMIN -> promote(step, member(step, "member", "validator"), "admin");
+            case READMIT -> promote(step, member(step, "none"), "member");
+            case REPLACE_ADMIN -> with(member(step, "admin"), key -> replaceAdmin(step, key));
+            case REPEAT -> !lastDecision.isEmpty() && decide(step, lastDecision.toArray(String[]::new));
+            case WRITE -> with(step.place(places()), this::write);
+            case WRITE_WITH_GAP -> with(step.place(places()), this::writeWithGap);
+            case STRANGER ->
+                hasRoom()
+                        && staysOut(
+                                "--network", folder.resolve("club/network.spec").toString());
+            case STOP -> with(step.target(dispensable()), this::stop);
+            case START -> with(step.target(stopped()), machine -> hasRoom() && start(machine));
+            case RESTART -> with(step.target(machines.running()), this::start);
+            case LOSE_DISK -> with(step.target(replaceable()), this::loseDisk);
+            case RESTORE_BACKUP -> with(step.target(replaceable()), this::restore);
+            case HEAL -> heal();
+            case SET_CLOCK, SPLIT -> false;
+        };
+    }
+
+    // ------------------------------------------------------------------ the claim
+
+    /** Waits until all accepted transactions have ended, and every running member has a new final block. */
+    void awaitFinality() throws IOException {
+        for (String id : transactions) {
+            Patience.until("transaction " + id + " is final or dropped", () -> hasEnded(id));
+        }
+        transactions.clear();
+        changing.clear();
+        Patience.until("the ledger counts the appointed validators, and exactly the running ones vote", () -> {
+            readMembers();
+            return members.values().stream().allMatch(this::isSettled);
+        });
+        long height = machines.leader().read("/v1/head").path("height").asLong();
+        for (Machine machine : places()) {
+            Patience.until(
+                    "a block above " + height + " is final at " + machine,
+                    () -> machine.read("/v1/finality").at("/final/height").asLong() > height);
+        }
+    }
+
+    private boolean hasEnded(String id) throws IOException {
+        for (Machine machine : machines.running()) {
+            String status = Kindling.api(machine.data)
+                    .find("/v1/txs/" + id)
+                    .map(known -> known.path("status").asText())
+                    .orElse("");
+            if (status.equals("final") || status.equals("dropped")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isSettled(JsonNode member) {
+        String key = member.path("key").asText();
+        boolean isValidator = role(key).equals("validator");
+        boolean runs = machines.running().stream()
+                .anyMatch(machine -> machine.validatorKey().equals(key));
+        return member.path("countsAsValidator").asBoolean() == isValidator
+                && (!isValidator || member.path("voting").asBoolean() == runs);
+    }
+
+    private void readMembers() throws IOException {
+        members = new LinkedHashMap<>();
+        machines.leader()
+                .read("/v1/members")
+                .path("members")
+                .forEach(member -> members.put(member.path("key").asText(), member));
+    }
+
+    private String role(String key) {
+        return members.getOrDefault(key, MissingNode.getInstance()).path("role").asText("none");
+    }
+
+    // ------------------------------------------------------------------ commands
+
+    private Optional<String> member(ClubStep step, String... roles) {
+        return step.target(members.keySet().stream()
+                .filter(key -> signers.containsKey(key) && List.of(roles).contains(role(key)))
+                .toList());
+    }
+
+    /** The running members that are not about to change. */
+    private List<Machine> places() {
+        return machines.running().stream()
+                .filter(machine -> !role(machine.key()).equals("none") && !changing.contains(machine.key()))
+                .toList();
+    }
+
+    private List<Path> admins() {
+        return members.keySet().stream()
+                .filter(key -> role(key).equals("admin") && !changing.contains(key))
+                .map(signers::get)
+                .toList();
+    }
+
+    private boolean canDecide() {
+        return !places().isEmpty() && admins().size() >= plan.adminsNeeded();
+    }
+
+    /** Gives a command, and lets further administrators approve its result until it is complete. */
+    private Optional<JsonNode> approved(ClubStep step, String command, String result, List<String> arguments)
+            throws IOException {
+        Path place = step.place(places()).orElseThrow().data;
+        List<String> next = arguments;
+        for (Path admin : admins()) {
+            Optional<JsonNode> answer = run(words(command, next, "--admin-key", admin, "--data", place));
+            if (answer.isEmpty() || answer.get().path("missingApprovals").asInt() == 0) {
+                return answer;
+            }
+            next = List.of("approve", answer.get().path(result).asText());
+        }
+        throw new AssertionError("all administrators have approved, and approvals are still missing");
+    }
+
+    private boolean decide(ClubStep step, String... arguments) throws IOException {
+        if (!canDecide()) {
+            return false;
+        }
+        lastDecision = List.of(arguments);
+        approved(step, "member", "decision", lastDecision).ifPresent(answer -> {
+            transactions.add(answer.path("id").asText());
+            changing.add(answer.path("member").asText());
+        });
+        return true;
+    }
+
+    private boolean isRefused(ClubStep step, String... arguments) throws IOException {
+        if (canDecide()) {
+            assertThat(approved(step, "member", "decision", List.of(arguments))).isEmpty();
+        }
+        return canDecide();
+    }
+
+    private boolean promote(ClubStep step, Optional<String> member, String role) throws Exception {
+        return with(member, key -> decide(step, "promote", key, "--role", role));
+    }
+
+    private boolean replaceAdmin(ClubStep step, String key) throws IOException {
+        boolean isAppointed = decide(step, "promote", newWallet(), "--role", "admin");
+        awaitFinality();
+        return isAppointed && decide(step, "revoke", key);
+    }
+
+    private boolean invite(ClubStep step, String role, int uses) throws IOException {
+        if (!canDecide()) {
+            return false;
+        }
+        Path file = folder.resolve(++files + ".invitation");
+        Optional<JsonNode> created = approved(
+                step, "invite", "capsule", words("create --role", role, "--uses", uses, "--name", "guest-" + files));
+        assertThat(created).as("an invitation is created").isPresent();
+        Files.writeString(file, created.get().path("capsule").asText());
+        invitations.add(created.get().<ObjectNode>deepCopy().put("file", file.toString()));
+        return true;
+    }
+
+    private boolean join(JsonNode invitation) throws Exception {
+        if (!transactions.isEmpty()) {
+            awaitFinality();
+        }
+        JsonNode known = machines.leader()
+                .read("/v1/members/" + invitation.path("invitation").asText());
+        boolean isOpen = !known.path("withdrawn").asBoolean()
+                && known.path("admitted").asInt() < invitation.path("uses").asInt();
+        for (JsonNode admin : invitation.path("approvedBy")) {
+            isOpen &= role(admin.asText()).equals("admin");
+        }
+        String file = invitation.path("file").asText();
+        if (!isOpen) {
+            return staysOut("--network", folder.resolve("club/network.spec").toString(), "--join", file);
+        }
+        awaitMembership(machines.add(Optional.empty(), "--join", file));
+        return true;
+    }
+
+    private void awaitMembership(Machine machine) throws IOException {
+        Patience.until(machine + " is a member", () -> {
+            readMembers();
+            return !role(machine.key()).equals("none");
+        });
+        signers.put(machine.key(), machine.data);
+        require(words("backup --data", machine.data, machine.backup()));
+    }
+
+    private boolean staysOut(String... options) throws Exception {
+        Machine stranger = machines.add(Optional.empty(), options);
+        awaitFinality();
+        readMembers();
+        assertThat(role(stranger.key())).as("role of %s", stranger).isEqualTo("none");
+        if (plan.access() == MembershipRules.Access.PRIVATE) {
+            assertThat(stranger.read("/v1/head").path("height").asLong())
+                    .as("blocks of %s", stranger)
+                    .isZero();
+        }
+        stranger.kill();
+        return true;
+    }
+
+    private boolean write(Machine machine) throws IOException {
+        JsonNode sent =
+                require(words("wallet send", machine.data, "--record", "minutes-" + ++files, "--data", machine.data));
+        transactions.add(sent.path("id").asText());
+        return true;
+    }
+
+    private boolean writeWithGap(Machine machine) throws IOException {
+        run(words("wallet send", newWallet(), "--record gap --nonce 1 --data", machine.data));
+        return true;
+    }
+
+    private String newWallet() throws IOException {
+        Path wallet = folder.resolve(++files + ".wallet");
+        require(words("wallet new", wallet));
+        signer(wallet);
+        return wallet.toString();
+    }
+
+    private void signer(Path wallet) {
+        signers.put(WalletFile.publicKey(wallet).hex(), wallet);
+    }
+
+    private static String mistyped(String key) {
+        return (key.startsWith("0") ? "1" : "0") + key.substring(1);
+    }
+
+    // ------------------------------------------------------------------ faults
+
+    /** Switches a machine off if there are too many: one that is no member, or else one that is no validator. */
+    private boolean hasRoom() {
+        if (machines.running().size() < RUNNING_MAX) {
+            return true;
+        }
+        Optional<Machine> spare = Stream.<Predicate<Machine>>of(
+                        machine -> role(machine.key()).equals("none"), machine -> true)
+                .flatMap(preferred -> machines.running().stream().filter(preferred))
+                .filter(machine -> !votes(machine) && transactions.isEmpty())
+                .findFirst();
+        spare.ifPresent(Machine::kill);
+        return spare.isPresent();
+    }
+
+    private boolean votes(Machine machine) {
+        return role(machine.validatorKey()).equals("validator");
+    }
+
+    /** The running machines without which blocks still become final. */
+    private List<Machine> dispensable() {
+        long appointed = members.keySet().stream()
+                .filter(key -> role(key).equals("validator"))
+                .count();
+        boolean isOneSpare = machines.running().stream().filter(this::votes).count() > Forecast.needed((int) appointed);
+        return machines.running().stream()
+                .filter(machine -> isOneSpare || !votes(machine))
+                .toList();
+    }
+
+    /** The members that can fetch their blocks again. */
+    private List<Machine> replaceable() {
+        return dispensable().stream().filter(places()::contains).toList();
+    }
+
+    /** Validators first. */
+    private List<Machine> stopped() {
+        return machines.all()
+                .filter(machine -> !machine.isRunning() && signers.containsKey(machine.key()))
+                .sorted(Comparator.comparing(machine -> !votes(machine)))
+                .toList();
+    }
+
+    private boolean stop(Machine machine) {
+        System.out.println("  stops " + machine);
+        machine.kill();
+        return true;
+    }
+
+    private boolean start(Machine machine) throws Exception {
+        System.out.println("  starts " + machine);
+        machine.kill();
+        machine.start();
+        return true;
+    }
+
+    private boolean loseDisk(Machine machine) throws Exception {
+        machine.kill();
+        machine.loseDisk();
+        return start(machine);
+    }
+
+    private boolean restore(Machine machine) throws Exception {
+        if (!Files.exists(machine.backup())) {
+            return false;
+        }
+        machine.kill();
+        machine.restore();
+        return start(machine);
+    }
+
+    private boolean heal() throws Exception {
+        boolean isAnyStarted = false;
+        for (Machine machine : stopped()) {
+            if (votes(machine) ? hasRoom() : machines.running().size() < RUNNING_MAX) {
+                isAnyStarted = start(machine);
+            }
+        }
+        return isAnyStarted;
+    }
+
+    // ------------------------------------------------------------------ running commands
+
+    /** The result; empty if the command refuses. Any other failure fails the test. */
+    private Optional<JsonNode> run(List<String> line) throws IOException {
+        CommandOutput output = CommandOutput.by(words(line, "--json").toArray(String[]::new));
+        String shown = String.join(" ", line).replace(folder + "/", "").replaceAll("(\\S{24})\\S+", "$1…");
+        boolean isRefused = output.exitCode() == ExitCode.REFUSED.code();
+        System.out.println("  " + shown
+                + (isRefused ? ": refused, " + output.failure().path("reason").asText() : ""));
+        assertThat(isRefused || output.exitCode() == 0)
+                .as("%s: %s", shown, output)
+                .isTrue();
+        return isRefused ? Optional.empty() : Optional.of(JSON.readTree(output.out()));
+    }
+
+    private JsonNode require(List<String> line) throws IOException {
+        return run(line).orElseThrow(() -> new AssertionError(line + " is refused"));
+    }
+
+    /** A command line: texts are split at spaces, paths and the elements of lists are not. */
+    private static List<String> words(Object... parts) {
+        return Stream.of(parts)
+                .flatMap(part -> part instanceof List<?> list
+                        ? list.stream()
+                        : part instanceof String text ? Stream.of(text.split(" ", -1)) : Stream.of(part))
+                .map(String::valueOf)
+                .toList();
+    }
+
+    private static <T> T last(List<T> list) {
+        return list.get(list.size() - 1);
+    }
+
+    private interface Deed<T> {
+        boolean on(T candidate) throws Exception;
+    }
+
+    private static <T> boolean with(Optional<T> candidate, Deed<T> deed) throws Exception {
+        return candidate.isPresent() && deed.on(candidate.get());
+    }
+}

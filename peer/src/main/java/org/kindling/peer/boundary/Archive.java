@@ -9,7 +9,12 @@ import org.kindling.protocol.ledger.Block;
 public interface Archive {
     Optional<Block> block(Hash id);
 
-    /** As {@link #block}, but faster, because another peer that gets the block checks its transactions anyway. */
+    /** As {@link #block(Hash)}, but faster for a frozen block. */
+    default Optional<Block> block(Hash id, long height) {
+        return block(id);
+    }
+
+    /** As {@link #block(Hash)}, but faster, because another peer that gets the block checks its transactions anyway. */
     default Optional<Block> blockToSend(Hash id) {
         return block(id);
     }

@@ -70,6 +70,11 @@ final class BlockBodies {
         return inMemory(id).or(() -> archive.block(id));
     }
 
+    /** As {@link #find(Hash)}; faster for a frozen block. */
+    Optional<Block> find(Hash id, long height) {
+        return inMemory(id).or(() -> archive.block(id, height));
+    }
+
     /** For another peer. */
     Optional<Block> findToSend(Hash id) {
         return inMemory(id).or(() -> archive.blockToSend(id));

@@ -94,10 +94,24 @@ final class BlockNode {
         return known;
     }
 
-    /** Drops the reference to the parent, which is frozen now. */
+    /** Drops the reference to the parent, because this block is frozen now. */
     void parentIsIn(FrozenNodes nodes) {
         parent = null;
         frozen = nodes;
+    }
+
+    /** Whether the block is frozen or genesis, so that all its ancestors are found by height. */
+    boolean isFrozen() {
+        return parent == null;
+    }
+
+    /** The newest frozen block of the branch that ends here; genesis if there is none. */
+    BlockNode frozenAncestor() {
+        BlockNode below = this;
+        while (below.parent != null) {
+            below = below.parent;
+        }
+        return below;
     }
 
     /** Total weight of the branch from genesis up to and including this block. */

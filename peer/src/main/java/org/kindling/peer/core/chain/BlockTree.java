@@ -84,12 +84,12 @@ final class BlockTree {
 
     /** As {@link #find(Hash)}; reads the disk only if the block may be frozen. */
     Optional<BlockNode> find(BlockHeader header) {
-        return frozen.isFrozen(header.height().value()) ? find(header.id()) : nodes.find(header.id());
+        return frozen.find(header.id(), header.height().value());
     }
 
     /** The parent, if it is known; reads the disk only if the parent may be frozen. */
     Optional<BlockNode> parentOf(BlockHeader header) {
-        return frozen.isFrozen(header.height().value() - 1) ? find(header.parent()) : nodes.find(header.parent());
+        return frozen.find(header.parent(), header.height().value() - 1);
     }
 
     /** Keeps the node of a frozen block in memory, because it has a state. */
@@ -176,13 +176,7 @@ final class BlockTree {
         if (node.height() <= justifiedBlock.height()) {
             return node.equals(justifiedBlock);
         }
-        BlockNode above = node;
-        while (above.height() > justifiedBlock.height() + 1 && !best.contains(above)) {
-            above = above.parentOrFail();
-        }
-        BlockNode next =
-                best.contains(above) ? best.at(justifiedBlock.height() + 1).orElseThrow() : above;
-        return next.parentOrFail().equals(justifiedBlock) && next.header().timeMillis() >= childrenFromMillis;
+        return best.newestBefore(childrenFromMillis, node).contains(justifiedBlock.id());
     }
 
     /**
@@ -200,9 +194,9 @@ final class BlockTree {
         }
     }
 
-    /** Height of the block from which the fork choice starts. */
-    long justifiedHeight() {
-        return justifiedBlock.height();
+    /** The block from which the fork choice starts. */
+    BlockNode justified() {
+        return justifiedBlock;
     }
 
     /** All viable blocks whose state is in memory. */

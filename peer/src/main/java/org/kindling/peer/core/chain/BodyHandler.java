@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.Outbox;
@@ -125,8 +126,8 @@ final class BodyHandler {
      */
     List<Hash> missing(int mostAsked) {
         List<Hash> missing = new ArrayList<>();
-        if (stateRebuild != null && isLost(stateRebuild.next())) {
-            missing.add(stateRebuild.next().id());
+        if (stateRebuild != null && stateRebuild.lacksBody()) {
+            stateRebuild.nextId().filter(id -> !pending.contains(id)).ifPresent(missing::add);
         }
         boolean isNeeded = tree.isFetchingWanted() || tree.best().tip().isHeavierThan(applied.tip());
         if (!isNeeded || isDiskBehind()) {
@@ -164,11 +165,17 @@ final class BodyHandler {
 
     /** The lowest height on the heaviest branch of headers whose block is not applied. */
     private long firstUnappliedHeight() {
-        long height = applied.commonHeight(tree.best()) + 1;
-        while (tree.best().at(height).filter(BlockNode::isApplied).isPresent()) {
-            height++;
+        long low = Math.max(applied.commonHeight(tree.best()), tree.best().first()) + 1;
+        long high = tree.best().tip().height() + 1;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (tree.best().at(middle).filter(BlockNode::isApplied).isPresent()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
-        return height;
+        return low;
     }
 
     private boolean isLost(BlockNode node) {
@@ -259,7 +266,7 @@ final class BodyHandler {
             Block block = pending.find(node.id()).orElseThrow();
             pending.put(block, Stage.APPLYING);
             outbox.compute(new ApplyBlock(transition, parent.state().get(), block, madeState(block)));
-        } else if (stateRebuild == null) {
+        } else if (stateRebuild == null || isForgotten(stateRebuild)) {
             rebuildBelow(node, outbox);
         }
     }
@@ -281,7 +288,7 @@ final class BodyHandler {
             below = below.parentOrFail();
         }
         if (below.isApplied() && below.state().isEmpty() && leadsToHeaviest(node)) {
-            stateRebuild = new StateRebuild(below);
+            stateRebuild = new StateRebuild(below, tree.frozen());
             continueRebuild(stateRebuild, outbox);
         }
     }
@@ -291,21 +298,27 @@ final class BodyHandler {
                 && (tree.isFetchingWanted() || tree.best().tip().isHeavierThan(applied.tip()));
     }
 
-    private void continueRebuild(StateRebuild rebuild, Outbox outbox) {
-        Optional<Block> body = bodies.find(rebuild.next().id());
-        rebuild.setLacksBody(body.isEmpty());
-        body.ifPresent(block -> outbox.compute(new ApplyBlock(transition, rebuild.state(), block)));
+    /** Whether the target has left the tree since the rebuild began, because its branch was too far behind. */
+    private boolean isForgotten(StateRebuild rebuild) {
+        return tree.find(rebuild.target().header()).isEmpty();
     }
 
-    private void continueAfter(StateRebuild rebuild, LedgerState state, Outbox outbox) {
-        rebuild.reached(state);
-        if (!rebuild.isDone()) {
-            continueRebuild(rebuild, outbox);
-            return;
+    private void continueRebuild(StateRebuild rebuild, Outbox outbox) {
+        if (isForgotten(rebuild)) {
+            endRebuild(outbox);
+        } else if (rebuild.isDone()) {
+            tree.keepInMemory(rebuild.target());
+            states.keep(rebuild.target(), rebuild.state(), applied.tip());
+            endRebuild(outbox);
+        } else {
+            Optional<Block> body = rebuild.nextId().flatMap(id -> bodies.find(id, rebuild.nextHeight()));
+            rebuild.setLacksBody(body.isEmpty());
+            body.ifPresent(block -> outbox.compute(new ApplyBlock(transition, rebuild.state(), block)));
         }
+    }
+
+    private void endRebuild(Outbox outbox) {
         stateRebuild = null;
-        tree.keepInMemory(rebuild.target());
-        states.keep(rebuild.target(), state, applied.tip());
         for (Hash id : pending.ids()) {
             tree.find(id).ifPresent(node -> applyOrRebuild(node, outbox));
         }
@@ -339,8 +352,9 @@ final class BodyHandler {
     }
 
     private List<Block> blocksAbove(long height) {
-        return applied.above(height).stream()
-                .flatMap(node -> bodies.find(node.id()).stream())
+        return LongStream.rangeClosed(height + 1, applied.tip().height())
+                .mapToObj(above -> applied.idAt(above).flatMap(id -> bodies.find(id, above)))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
@@ -417,7 +431,8 @@ final class BodyHandler {
                 tree.find(outcome.block())
                         .ifPresentOrElse(node -> applied(node, outcome), () -> pending.remove(outcome.block()));
             } else if (stateRebuild != null && stateRebuild.isAt(outcome.block())) {
-                continueAfter(stateRebuild, outcome.state(), outbox);
+                stateRebuild.reached(outcome.state());
+                continueRebuild(stateRebuild, outbox);
             }
             return changes;
         }

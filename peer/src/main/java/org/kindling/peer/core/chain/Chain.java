@@ -62,13 +62,14 @@ public final class Chain {
         this.tree = chainComponents.tree();
         this.applied = chainComponents.applied();
         this.checkpoints = new Checkpoints(chainComponents);
-        this.freezer = new Freezer(chainComponents);
+        this.freezer = new Freezer(chainComponents, limits.chain());
         this.signatures = new KnownSignatures(limits.mempool().transactionsMax());
         this.bodyHandler = new BodyHandler(chainComponents, signatures, limits.chain());
         this.snapshotSchedule = new SnapshotSchedule(
                 limits.chain(),
                 recoveredState
                         .snapshot()
+                        .filter(snapshot -> applied.contains(snapshot.block(), snapshot.height().value()))
                         .map(snapshot -> snapshot.height().value())
                         .orElse(0L),
                 restored.transactions());
@@ -421,7 +422,7 @@ public final class Chain {
     private List<ChainChange> counted(List<ChainChange> changes) {
         for (ChainChange change : changes) {
             if (change instanceof ChainChange.TipMoved moved) {
-                snapshotSchedule.adopted(moved.adopted());
+                snapshotSchedule.moved(moved);
             }
         }
         return changes;

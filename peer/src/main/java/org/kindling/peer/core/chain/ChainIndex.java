@@ -1,12 +1,14 @@
 package org.kindling.peer.core.chain;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
 
 /**
- * One branch of the block tree from genesis to its tip, indexed by height. Its lowest blocks may be frozen.
+ * One branch of the block tree from genesis to its tip, indexed by height. It shares the blocks up to
+ * {@link #first} with the frozen chain, and no later ones.
  */
 final class ChainIndex {
     private final FrozenNodes frozen;
@@ -54,7 +56,7 @@ final class ChainIndex {
     }
 
     private BlockNode node(long height) {
-        return height < first ? frozen.at(height) : byHeight.get((int) (height - first));
+        return byHeight.get((int) (height - first));
     }
 
     boolean contains(BlockNode node) {
@@ -68,20 +70,57 @@ final class ChainIndex {
                 : height < end() && byHeight.get((int) (height - first)).id().equals(id);
     }
 
-    /** The highest common ancestor of this branch and the given block. */
-    BlockNode forkWith(BlockNode node) {
+    private boolean hasInMemory(BlockNode node) {
+        return node.height() >= first && contains(node);
+    }
+
+    /**
+     * The block itself or its highest ancestor that is frozen or on this branch. Rationale: below it, blocks are found
+     * by height, so that no walk reads the disk.
+     */
+    private BlockNode joint(BlockNode node) {
         BlockNode below = node;
-        while (!contains(below)) {
+        while (!below.isFrozen() && !hasInMemory(below)) {
             below = below.parentOrFail();
         }
         return below;
     }
 
-    /** The newest block older than this time, Unix milliseconds; genesis if there is none. */
-    BlockNode newestBefore(long timeMillis) {
-        boolean isInMemory = byHeight.get(0).header().timeMillis() < timeMillis;
-        long low = isInMemory ? first : 0;
-        long high = isInMemory ? end() - 1 : first;
+    /** The highest common ancestor of this branch and the given block. */
+    BlockNode forkWith(BlockNode node) {
+        BlockNode joint = joint(node);
+        return joint.height() <= first || hasInMemory(joint) ? joint : byHeight.get(0);
+    }
+
+    /** Whether the first block is the second one or an ancestor of it; fastest near this branch. */
+    boolean isAncestor(BlockNode below, BlockNode above) {
+        BlockNode node = above;
+        while (node.height() > below.height() && !node.isFrozen() && !hasInMemory(node)) {
+            node = node.parentOrFail();
+        }
+        if (node.height() <= below.height()) {
+            return node.equals(below);
+        }
+        return node.isFrozen() ? frozen.contains(below.id(), below.height()) : contains(below);
+    }
+
+    /**
+     * The id of the newest block older than this time, Unix milliseconds, on the branch that ends with the given block;
+     * of genesis if there is none. If damage on disk leaves several possibilities, all of them, lowest first.
+     */
+    List<Hash> newestBefore(long timeMillis, BlockNode branch) {
+        BlockNode below = branch;
+        while (below.header().timeMillis() >= timeMillis && !below.isFrozen() && !hasInMemory(below)) {
+            below = below.parentOrFail();
+        }
+        if (below.header().timeMillis() < timeMillis) {
+            return List.of(below.id());
+        }
+        if (below.isFrozen() || byHeight.get(0).header().timeMillis() >= timeMillis) {
+            return frozen.newestBefore(timeMillis);
+        }
+        long low = first;
+        long high = below.height();
         while (low < high) {
             long middle = (low + high + 1) >>> 1;
             if (node(middle).header().timeMillis() < timeMillis) {
@@ -90,13 +129,13 @@ final class ChainIndex {
                 high = middle - 1;
             }
         }
-        return node(low);
+        return List.of(node(low).id());
     }
 
     /** Height of the highest common block of this branch and another. */
     long commonHeight(ChainIndex other) {
         long low = Math.min(first, other.first);
-        long high = Math.min(end(), other.end()) - 1;
+        long high = first == other.first ? Math.min(end(), other.end()) - 1 : low;
         while (low < high) {
             long middle = (low + high + 1) >>> 1;
             if (node(middle).equals(other.node(middle))) {
@@ -108,34 +147,25 @@ final class ChainIndex {
         return low;
     }
 
-    /** The blocks above a height, lowest first. */
-    List<BlockNode> above(long height) {
-        List<BlockNode> above = new ArrayList<>();
-        for (long next = height + 1; next < end(); next++) {
-            above.add(node(next));
-        }
-        return List.copyOf(above);
+    /** The id of the block at this height; known also if it is frozen and damaged. */
+    Optional<Hash> idAt(long height) {
+        return height < first ? frozen.id(height) : at(height).map(BlockNode::id);
     }
 
     /** Switches to another branch: removes the blocks above the fork, adds those up to the new tip. */
     void moveTo(BlockNode tip) {
-        List<BlockNode> path = new ArrayList<>();
-        BlockNode below = tip;
-        while (!contains(below)) {
-            path.add(below);
+        BlockNode joint = joint(tip);
+        if (!hasInMemory(joint)) {
+            first = joint.height();
+            byHeight.clear();
+        }
+        byHeight.subList((int) (joint.height() - first), byHeight.size()).clear();
+        List<BlockNode> path = new ArrayList<>(List.of(tip));
+        for (BlockNode below = tip; !below.equals(joint); path.add(below)) {
             below = below.parentOrFail();
         }
-        if (below.height() < first) {
-            byHeight.clear();
-            byHeight.add(below);
-            first = below.height();
-        } else {
-            byHeight.subList((int) (below.height() + 1 - first), byHeight.size())
-                    .clear();
-        }
-        for (int i = path.size() - 1; i >= 0; i--) {
-            byHeight.add(path.get(i));
-        }
+        Collections.reverse(path);
+        byHeight.addAll(path);
     }
 
     /**

@@ -149,6 +149,9 @@ final class ChainRestore {
     private BlockNode heaviest(List<BlockHeader> headers) {
         FrozenNodes frozen = chainComponents.tree().frozen();
         BlockNode heaviest = frozen.at(frozen.height());
+        if (!chainComponents.tree().descendsFromJustified(heaviest)) {
+            heaviest = chainComponents.tree().justified().frozenAncestor();
+        }
         for (BlockHeader header : headers) {
             Optional<BlockNode> node = chainComponents
                     .tree()
@@ -168,42 +171,26 @@ final class ChainRestore {
      * @return false if a body is missing or does not match
      */
     private boolean replayTo(BlockNode target) {
-        replayFrozenBelow(target);
-        StateRebuild rebuild = new StateRebuild(target);
+        StateRebuild rebuild = new StateRebuild(target, chainComponents.tree().frozen());
         while (!rebuild.isDone()) {
             BlockNode node = rebuild.next();
             Optional<LedgerState> state = stateAfter(node, rebuild.state());
+            if (state.isEmpty() && node.isFrozen()) {
+                throw new FrozenBlockLost(node.height());
+            }
             if (state.isEmpty()) {
                 markBodiesMissing(node);
                 return false;
             }
-            rebuild.reached(state.get());
-            keep(node, state.get());
-        }
-        chainComponents.applied().moveTo(target);
-        return true;
-    }
-
-    /** Goes through the frozen blocks by height, so that a long replay does not bring all of them into memory. */
-    private void replayFrozenBelow(BlockNode target) {
-        FrozenNodes frozen = chainComponents.tree().frozen();
-        BlockNode below = target;
-        while (below.state().isEmpty() && !frozen.contains(below.id(), below.height())) {
-            below = below.parentOrFail();
-        }
-        if (below.state().isPresent()) {
-            return;
-        }
-        long last = below.height();
-        BlockNode newest = frozen.newestWithState(last);
-        LedgerState state = newest.state().orElseThrow();
-        for (long next = newest.height() + 1; next <= last; next++) {
-            BlockNode node = frozen.at(next);
-            state = stateAfter(node, state).orElseThrow(() -> new FrozenBlockLost(node.height()));
-            if (last - next < FROZEN_STATES) {
-                keep(node, state);
+            if (rebuild.frozenLeft() <= FROZEN_STATES) {
+                keep(node, state.get());
             }
+            rebuild.reached(state.get());
         }
+        chainComponents
+                .applied()
+                .moveTo(chainComponents.tree().find(target.header()).orElseThrow());
+        return true;
     }
 
     private void keep(BlockNode node, LedgerState state) {
@@ -214,7 +201,7 @@ final class ChainRestore {
     private Optional<LedgerState> stateAfter(BlockNode node, LedgerState before) {
         Optional<Block> body = chainComponents
                 .bodies()
-                .find(node.id())
+                .find(node.id(), node.height())
                 .filter(block -> block.header().equals(node.header()))
                 .filter(block -> Block.transactionRoot(block.transactions())
                         .equals(node.header().transactionRoot()));

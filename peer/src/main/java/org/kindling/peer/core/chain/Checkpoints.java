@@ -1,5 +1,6 @@
 package org.kindling.peer.core.chain;
 
+import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -26,28 +27,26 @@ public final class Checkpoints {
 
     /** The checkpoint of the best chain at this slot. */
     public Checkpoint at(Slot slot) {
-        return at(applied.tip(), slot);
+        return new Checkpoint(slot, blocksAt(slot, applied.tip()).get(0));
     }
 
     /** Whether source and target of this vote are checkpoints of one branch; false if the target block is unknown. */
     public boolean areOfOneBranch(Vote.Content content) {
         return tree.find(content.target().block())
-                .filter(node -> at(node, content.target().slot()).equals(content.target()))
-                .filter(node -> at(node, content.source().slot()).equals(content.source()))
+                .filter(node -> has(node, content.target()))
+                .filter(node -> has(node, content.source()))
                 .isPresent();
     }
 
     /** Whether the branch of the later checkpoint contains the block of the earlier one. */
     public boolean isOn(Checkpoint later, Checkpoint earlier) {
-        return tree.find(later.block())
-                .filter(node -> at(node, earlier.slot()).block().equals(earlier.block()))
-                .isPresent();
+        return tree.find(later.block()).filter(node -> has(node, earlier)).isPresent();
     }
 
     /** Whether the first block is the second one or an ancestor of it. */
     public boolean isAncestor(Hash below, Hash above) {
         return tree.find(above)
-                .flatMap(node -> tree.find(below).filter(other -> isAncestor(other, node)))
+                .flatMap(node -> tree.find(below).filter(other -> applied.isAncestor(other, node)))
                 .isPresent();
     }
 
@@ -56,14 +55,6 @@ public final class Checkpoints {
         return tree.find(block)
                 .map(node -> applied.forkWith(node).header().height())
                 .orElse(Height.GENESIS);
-    }
-
-    private boolean isAncestor(BlockNode below, BlockNode above) {
-        BlockNode node = above;
-        while (node.height() > below.height() && !applied.contains(node)) {
-            node = node.parentOrFail();
-        }
-        return node.equals(below) || node.height() > below.height() && applied.contains(below);
     }
 
     /** Finality as of this applied block, if its state is in memory. */
@@ -76,16 +67,12 @@ public final class Checkpoints {
         return !bodies.isUnwritten(block);
     }
 
-    private Checkpoint at(BlockNode branch, Slot slot) {
-        BlockNode below = branch;
-        while (isLater(below, slot) && !applied.contains(below)) {
-            below = below.parentOrFail();
-        }
-        BlockNode newest = isLater(below, slot) ? applied.newestBefore(spec.beginOf(slot.plus(1))) : below;
-        return new Checkpoint(slot, newest.id());
+    private boolean has(BlockNode branch, Checkpoint checkpoint) {
+        return blocksAt(checkpoint.slot(), branch).contains(checkpoint.block());
     }
 
-    private boolean isLater(BlockNode node, Slot slot) {
-        return spec.slotAt(node.header().timeMillis()).isAfter(slot);
+    private List<Hash> blocksAt(Slot slot, BlockNode branch) {
+        boolean isLater = spec.slotAt(branch.header().timeMillis()).isAfter(slot);
+        return isLater ? applied.newestBefore(spec.beginOf(slot.plus(1)), branch) : List.of(branch.id());
     }
 }

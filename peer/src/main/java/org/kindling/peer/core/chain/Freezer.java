@@ -6,33 +6,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.peer.boundary.Limits;
 import org.kindling.protocol.crypto.Hash;
 
 /**
  * Moves old blocks of the best chain out of memory, page by page.
  *
- * <p>A page is written once {@value #DEPTH} newer blocks are on top of it, and all of it is justified if the network
- * has validators. Rationale: fork choice and votes then never read it. A reorganisation that goes deeper, which only
- * proof of work allows, reads the headers from disk.
+ * <p>A page is written once enough newer blocks are on top of it, whether or not it is final. Rationale: memory must
+ * not grow while validators are absent. A deeper reorganisation reads the headers from disk, and the pages of the new
+ * best chain then replace those above the fork.
  *
  * <p>Branches that ended below the page are forgotten. If one of them becomes the heaviest later, it is downloaded like
  * an unknown one.
  */
 public final class Freezer {
-    /** Blocks that stay in memory below the head. */
-    static final int DEPTH = 1_024;
+    /** Blocks that stay in memory below the head, with the standard limits. */
+    static final int DEPTH = depth(Limits.standard().chain());
 
     private final BlockTree tree;
     private final ChainIndex applied;
     private final BlockBodies bodies;
-    private final boolean isVoting;
+    private final int depth;
     private boolean isWriting;
 
-    Freezer(ChainComponents chainComponents) {
+    Freezer(ChainComponents chainComponents, Limits.Chain limits) {
         this.tree = chainComponents.tree();
         this.applied = chainComponents.applied();
         this.bodies = chainComponents.bodies();
-        this.isVoting = chainComponents.spec().voting().isOn();
+        this.depth = depth(limits);
+    }
+
+    private static int depth(Limits.Chain limits) {
+        return 4 * limits.statesKept();
     }
 
     /**
@@ -44,11 +49,11 @@ public final class Freezer {
     public Optional<FrozenPage> next() {
         long first = applied.first() / FrozenPage.BLOCKS * FrozenPage.BLOCKS + 1;
         long last = first + FrozenPage.BLOCKS - 1;
-        if (isWriting || last + DEPTH > applied.tip().height() || isVoting && tree.justifiedHeight() < last) {
+        if (isWriting || last + depth > applied.tip().height()) {
             return Optional.empty();
         }
         BlockNode end = applied.at(last).orElseThrow();
-        if (applied.commonHeight(tree.best()) < last || bodies.isUnwritten(end.id())) {
+        if (applied.commonHeight(tree.best()) < last || !tree.isViable(applied.tip()) || bodies.isUnwritten(end.id())) {
             return Optional.empty();
         }
         List<FrozenPage.Entry> entries = new ArrayList<>(FrozenPage.BLOCKS);
@@ -60,12 +65,32 @@ public final class Freezer {
         if (entries.size() < FrozenPage.BLOCKS) {
             return Optional.empty();
         }
+        if (applied.first() < tree.frozen().height()) {
+            forgetFrozenAbove(applied.first());
+        }
         List<Hash> sideBlocks = neededSideBlocks(last).stream()
                 .filter(node -> node.height() <= last)
                 .map(BlockNode::id)
                 .toList();
         isWriting = true;
         return Optional.of(new FrozenPage(first, entries, tree.historyUpTo(end), sideBlocks));
+    }
+
+    /** Forgets the frozen blocks of an abandoned branch, and all their descendants, before the disk replaces them. */
+    private void forgetFrozenAbove(long fork) {
+        Set<BlockNode> abandoned = new LinkedHashSet<>();
+        for (BlockNode node : tree.inMemory().upTo(Long.MAX_VALUE)) {
+            if (isAbandoned(node, fork, abandoned)) {
+                abandoned.add(node);
+            }
+        }
+        abandoned.forEach(tree.inMemory()::remove);
+        tree.frozen().ignoreAbove(fork);
+    }
+
+    private static boolean isAbandoned(BlockNode node, long fork, Set<BlockNode> abandoned) {
+        BlockNode below = node.isFrozen() ? node : node.parentOrFail();
+        return below.isFrozen() ? below.height() > fork : abandoned.contains(below);
     }
 
     /** The blocks up to {@code height + 1} of other branches that reach above it and lead to the best chain. */
@@ -104,7 +129,7 @@ public final class Freezer {
         if (!isOnBothBranches) {
             return;
         }
-        tree.frozen().grown();
+        tree.frozen().grownTo(page.last());
         Set<BlockNode> needed = neededSideBlocks(page.last());
         for (BlockNode node : applied.dropBelow(page.last())) {
             node.children().removeIf(child -> !needed.contains(child));
@@ -114,13 +139,20 @@ public final class Freezer {
         applied.at(page.last()).orElseThrow().parentIsIn(tree.frozen());
         for (BlockNode node : tree.inMemory().upTo(page.last())) {
             if (!needed.contains(node) && !isNeeded(node)) {
-                tree.inMemory().remove(node);
+                forget(node);
             }
         }
         for (BlockNode node : List.copyOf(tree.inMemory().at(page.last() + 1))) {
             if (!needed.contains(node) && !applied.contains(node)) {
                 BlockTree.from(node).forEach(tree.inMemory()::remove);
             }
+        }
+    }
+
+    private void forget(BlockNode node) {
+        tree.inMemory().remove(node);
+        if (!node.isFrozen()) {
+            node.parentOrFail().children().remove(node);
         }
     }
 

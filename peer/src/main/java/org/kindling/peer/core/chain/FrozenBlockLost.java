@@ -6,7 +6,7 @@ import org.kindling.protocol.InvariantBroken;
 /**
  * A frozen block is needed, and its header or body is damaged on disk.
  *
- * <p>While the peer runs, only a reorganisation deeper than {@link Freezer#DEPTH} can need one. The next start ends the
+ * <p>While the peer runs, only a branch that forks from the frozen blocks can need one. The next start ends the
  * chain below it and fetches it again.
  */
 final class FrozenBlockLost extends InvariantBroken {

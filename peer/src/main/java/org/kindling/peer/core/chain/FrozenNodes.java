@@ -1,9 +1,13 @@
 package org.kindling.peer.core.chain;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.kindling.peer.boundary.FrozenBlock;
 import org.kindling.peer.boundary.FrozenChain;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 
@@ -13,38 +17,103 @@ import org.kindling.protocol.crypto.Hash;
  * <p>A frozen block that is in memory, because its state is, keeps its node there.
  */
 final class FrozenNodes {
+    /** Searches whose results are kept. Rationale: while nothing becomes final, every vote names an old checkpoint. */
+    private static final int SEARCHES_KEPT = 16;
+
     private final FrozenChain chain;
     private final BlockNode genesis;
     private final BlockNodes inMemory;
-    private long heightMax = Long.MAX_VALUE;
+    private final Map<Hash, FrozenBlock> foundById = new BoundedMap<>(SEARCHES_KEPT);
+    private final Map<Long, List<Hash>> foundByTime = new BoundedMap<>(SEARCHES_KEPT);
+    private long height;
 
     /** @param inMemory all nodes in memory, genesis included */
     FrozenNodes(FrozenChain chain, BlockNode genesis, BlockNodes inMemory) {
         this.chain = chain;
         this.genesis = genesis;
         this.inMemory = inMemory;
+        this.height = chain.height();
     }
 
-    /** Height of the last frozen block; 0 if there is none. */
+    /** Height of the last frozen block; 0 if there is none. The disk may have more, which are ignored. */
     long height() {
-        return Math.min(chain.height(), heightMax);
+        return height;
     }
 
-    /** Ignores the blocks above this height until the next page is written. */
-    void ignoreAbove(long height) {
-        heightMax = height;
+    /** Ignores the blocks above this height, so that the disk may replace them. */
+    void ignoreAbove(long last) {
+        height = Math.min(height, last);
+        foundById.clear();
+        foundByTime.clear();
     }
 
-    /** Must be called when a page has been written. */
-    void grown() {
-        heightMax = Long.MAX_VALUE;
+    /** Must be called when the blocks up to this height have been written. */
+    void grownTo(long last) {
+        height = last;
     }
 
     Optional<BlockNode> find(Hash id) {
-        return inMemory.find(id)
-                .or(() -> chain.find(id)
-                        .filter(block -> isFrozen(block.header().height().value()))
-                        .map(this::node));
+        return inMemory.find(id).or(() -> search(id).map(this::node));
+    }
+
+    /** As {@link #find(Hash)}, but without a search; empty if the block has another height. */
+    Optional<BlockNode> find(Hash id, long at) {
+        return inMemory.find(id).or(() -> contains(id, at) ? intact(at) : Optional.empty());
+    }
+
+    private Optional<FrozenBlock> search(Hash id) {
+        Optional<FrozenBlock> found = Optional.ofNullable(foundById.get(id))
+                .or(() -> chain.find(id))
+                .filter(block -> isFrozen(block.header().height().value()));
+        found.ifPresent(block -> foundById.put(id, block));
+        return found;
+    }
+
+    /**
+     * The id of the newest block older than this time, Unix milliseconds, then those of damaged blocks right above it,
+     * whose times are unknown. Requires a frozen block that is not older.
+     */
+    List<Hash> newestBefore(long timeMillis) {
+        List<Hash> known = foundByTime.get(timeMillis);
+        if (known != null) {
+            return known;
+        }
+        long newest = newestIntactBefore(timeMillis);
+        List<Hash> found = new ArrayList<>();
+        for (long at = newest; at <= height && (at == newest || intact(at).isEmpty()); at++) {
+            id(at).ifPresent(found::add);
+        }
+        if (found.size() == 1) {
+            foundByTime.put(timeMillis, found);
+        }
+        return found;
+    }
+
+    private long newestIntactBefore(long timeMillis) {
+        long low = 0;
+        long high = height;
+        while (low < high) {
+            long middle = (low + high + 1) >>> 1;
+            Optional<BlockNode> older = LongStream.rangeClosed(middle, high)
+                    .mapToObj(this::intact)
+                    .flatMap(Optional::stream)
+                    .findFirst()
+                    .filter(node -> node.header().timeMillis() < timeMillis);
+            if (older.isPresent()) {
+                low = older.get().height();
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** The id of the frozen block at this height, or of genesis; known also if the block is damaged. */
+    Optional<Hash> id(long at) {
+        if (at == 0) {
+            return Optional.of(genesis.id());
+        }
+        return isFrozen(at) ? chain.id(at) : Optional.empty();
     }
 
     /** Whether the block is applied; true also if it is frozen and damaged. */
@@ -53,15 +122,13 @@ final class FrozenNodes {
     }
 
     /** Whether a block at this height may be frozen. */
-    boolean isFrozen(long height) {
-        return height <= height();
+    private boolean isFrozen(long at) {
+        return at <= height;
     }
 
     /** Whether the block with this id and height is frozen, or genesis. */
     boolean contains(Hash id, long height) {
-        return height == 0
-                ? id.equals(genesis.id())
-                : isFrozen(height) && chain.id(height).filter(id::equals).isPresent();
+        return id(height).filter(id::equals).isPresent();
     }
 
     /** The frozen block at this height, or genesis. */

@@ -20,7 +20,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
  * One branch from genesis on, checked block by block as if other peers had sent it. Its memory does not depend on the
- * number of blocks, except of those that are not final.
+ * number of blocks.
  */
 public final class ImportedChain {
     private final NetworkSpec spec;
@@ -30,10 +30,9 @@ public final class ImportedChain {
     private BlockHeader last;
     private BigInteger work;
     private List<FrozenPage.Entry> entries = new ArrayList<>(FrozenPage.BLOCKS);
-    private final Deque<Page> pages = new ArrayDeque<>();
 
-    /** A complete page that is too new to be frozen. */
-    private record Page(FrozenPage content, long timeMillis) {}
+    /** Complete pages that are too new to be frozen. */
+    private final Deque<FrozenPage> pages = new ArrayDeque<>();
 
     /** Begins at genesis. */
     public ImportedChain(NetworkSpec spec) {
@@ -55,7 +54,7 @@ public final class ImportedChain {
         entries.add(new FrozenPage.Entry(last.id(), work));
         if (entries.size() == FrozenPage.BLOCKS) {
             long first = last.height().value() - FrozenPage.BLOCKS + 1;
-            pages.add(new Page(new FrozenPage(first, entries, replay.history(), List.of()), last.timeMillis()));
+            pages.add(new FrozenPage(first, entries, replay.history(), List.of()));
             entries = new ArrayList<>(FrozenPage.BLOCKS);
         }
         return Optional.empty();
@@ -81,17 +80,10 @@ public final class ImportedChain {
 
     /** The next page that can be frozen, which is not returned again; empty if there is none. */
     public Optional<FrozenPage> nextPage() {
-        Page oldest = pages.peek();
-        boolean isOld = oldest != null
-                && oldest.content().last() + Freezer.DEPTH <= last.height().value();
-        return isOld && isFinal(oldest.timeMillis())
-                ? Optional.of(pages.remove().content())
-                : Optional.empty();
-    }
-
-    private boolean isFinal(long timeMillis) {
-        return !spec.voting().isOn()
-                || !spec.slotAt(timeMillis).isAfter(lastFinal().slot());
+        FrozenPage oldest = pages.peek();
+        boolean isOld =
+                oldest != null && oldest.last() + Freezer.DEPTH <= last.height().value();
+        return isOld ? Optional.of(pages.remove()) : Optional.empty();
     }
 
     /** The latest checkpoint that the votes in these blocks show to be final; genesis in a network without votes. */

@@ -26,7 +26,8 @@ import org.kindling.protocol.ledger.NetworkSpec;
  *
  * <p>It produces the pages that {@link Freezer} would have written while the log grew. In a network with validators,
  * states and votes are not known yet, so a page is due once it is not newer than the last final checkpoint, and {@link
- * #isOnFinalBranch} must be checked at the end.
+ * #isOnFinalBranch} must be checked at the end. Later pages are left to the running peer: the heaviest branch may not
+ * be the best one, and a validator may need a lighter one to vote again.
  */
 public final class LogFreezer {
     private final NetworkSpec spec;
@@ -42,6 +43,12 @@ public final class LogFreezer {
     private MountainRange history;
     /** Whether the next page is newer than the last final checkpoint. */
     private boolean isAtFinal;
+
+    /** Whether a page was returned. */
+    private boolean hasFrozen;
+
+    /** Whether the log continues a branch that was forgotten. */
+    private boolean hasLostBranch;
 
     private record Node(Hash id, Hash parent, long height, long timeMillis, BigInteger work) {
         static Node of(BlockHeader header, BigInteger work) {
@@ -70,6 +77,8 @@ public final class LogFreezer {
     public Optional<FrozenPage> add(BlockHeader header) {
         Optional<BigInteger> before = nodes.containsKey(header.id()) ? Optional.empty() : workUpTo(header);
         if (before.isEmpty()) {
+            long height = header.height().value();
+            hasLostBranch |= hasFrozen && height <= end.height() + 1 && !isKnown(header.id(), height);
             return Optional.empty();
         }
         Node node = Node.of(header, before.get().add(rules.weight(header)));
@@ -82,6 +91,10 @@ public final class LogFreezer {
                 && node.height() % FrozenPage.BLOCKS == 0
                 && node.height() >= end.height() + FrozenPage.BLOCKS + Freezer.DEPTH;
         return isDue ? next() : Optional.empty();
+    }
+
+    private boolean isKnown(Hash id, long height) {
+        return nodes.containsKey(id) || frozen.id(height).filter(id::equals).isPresent();
     }
 
     /** Total weight up to the parent; empty if the parent is unknown, or the block itself is frozen. */
@@ -113,6 +126,7 @@ public final class LogFreezer {
             entries.add(new FrozenPage.Entry(node.id(), node.work()));
         }
         long first = end.height() + 1;
+        hasFrozen = true;
         end = page.get(page.size() - 1);
         List<Hash> sideBlocks = forgetUpTo(last, entries);
         return Optional.of(new FrozenPage(first, entries, history, sideBlocks));
@@ -165,10 +179,15 @@ public final class LogFreezer {
                 .toList();
     }
 
-    /** False if the last final checkpoint turned out to be on another branch than the frozen blocks. */
+    /**
+     * False if the last final checkpoint turned out to be on another branch than the returned pages. Earlier pages may
+     * be of another branch: the running peer replaces them.
+     */
     public boolean isOnFinalBranch() {
-        Optional<Node> checkpoint = lastFinal.map(Checkpoint::block).map(nodes::get);
-        return checkpoint.isEmpty()
-                || !branch(checkpoint.get(), checkpoint.get().height()).isEmpty();
+        if (!hasFrozen || lastFinal.isEmpty() || lastFinal.get().block().equals(end.id())) {
+            return true;
+        }
+        Node checkpoint = nodes.get(lastFinal.get().block());
+        return checkpoint == null ? !hasLostBranch : !branch(checkpoint, checkpoint.height()).isEmpty();
     }
 }

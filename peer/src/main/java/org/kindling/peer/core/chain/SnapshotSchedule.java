@@ -1,6 +1,5 @@
 package org.kindling.peer.core.chain;
 
-import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.protocol.ledger.Block;
@@ -27,6 +26,9 @@ final class SnapshotSchedule {
     private long lastHeight;
     private long transactions;
 
+    /** Whether the block of the newest snapshot has left the best chain. */
+    private boolean isAbandoned;
+
     /**
      * @param lastHeight height of the newest snapshot on disk, 0 if there is none
      * @param transactions number of transactions above it
@@ -39,22 +41,24 @@ final class SnapshotSchedule {
         this.transactions = transactions;
     }
 
-    /** Counts the transactions of blocks that were added to the best chain. */
-    void adopted(List<Block> blocks) {
-        for (Block block : blocks) {
+    /** Counts the transactions of blocks that were added to the best chain, and notes a snapshot that has left it. */
+    void moved(ChainChange.TipMoved moved) {
+        isAbandoned |= !moved.abandoned().isEmpty()
+                && moved.abandoned().get(0).height().value() <= lastHeight;
+        for (Block block : moved.adopted()) {
             transactions += block.transactions().size();
         }
     }
 
     /**
      * The block to write a snapshot of: once per multiple of the spacing, and after the greatest number of
-     * transactions, or as many as there are accounts. It is on the best chain and its state is in memory.
+     * transactions, or as many as there are accounts, and when the last one is abandoned. It is on the best chain and its state is in memory.
      */
     Optional<BlockNode> due(ChainIndex applied) {
         long height = applied.tip().height() - depth;
         boolean isSpaced = height / spacing > lastHeight / spacing;
         boolean isFull = height > lastHeight && transactions >= Math.max(transactionsMax, accounts(applied));
-        return isSpaced || isFull ? Optional.of(take(applied, height)) : Optional.empty();
+        return isSpaced || isFull || isAbandoned ? Optional.of(take(applied, height)) : Optional.empty();
     }
 
     /** The block to write a snapshot of when the peer stops, if that makes the next start much faster. */
@@ -70,6 +74,7 @@ final class SnapshotSchedule {
                 applied.at(height).filter(below -> below.state().isPresent()).orElse(applied.tip());
         lastHeight = node.height();
         transactions = 0;
+        isAbandoned = false;
         return node;
     }
 

@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.ledger.Slot;
 
 /**
  * Decides which blocks keep their state in memory: the latest computed ones, the head, and the last 16 at a multiple of
- * 256 in height.
+ * 256 in height. While nothing becomes final, the newest final one of these stays, because every branch that may still
+ * win descends from it.
  *
  * <p>Genesis and the block of the restored snapshot keep their states permanently. Any other state is computed again
  * from the nearest ancestor with a state. Rationale: reorganisations are nearly always shallow, and a state shares most
@@ -31,7 +33,7 @@ final class StateCache {
         node.keepState(state);
         latest.addLast(node);
         if (latest.size() > latestMax) {
-            demote(oldestExcept(head));
+            demote(oldestExcept(head), state.votes().finalised().slot());
         }
     }
 
@@ -45,14 +47,24 @@ final class StateCache {
         return second;
     }
 
-    private void demote(BlockNode node) {
+    private void demote(BlockNode node, Slot lastFinal) {
         if (node.height() % SPACING != 0) {
             node.dropState();
             return;
         }
         spaced.addLast(node);
         if (spaced.size() > SPACED_MAX) {
-            spaced.removeFirst().dropState();
+            BlockNode oldest = spaced.removeFirst();
+            if (isUpTo(oldest, lastFinal) && !isUpTo(spaced.getFirst(), lastFinal)) {
+                spaced.removeFirst().dropState();
+                spaced.addFirst(oldest);
+            } else {
+                oldest.dropState();
+            }
         }
+    }
+
+    private static boolean isUpTo(BlockNode node, Slot slot) {
+        return node.state().filter(state -> !state.votes().slot().isAfter(slot)).isPresent();
     }
 }

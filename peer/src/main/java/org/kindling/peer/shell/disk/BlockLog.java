@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.FrozenChain;
@@ -55,21 +58,31 @@ final class BlockLog implements Archive, Closeable {
         }
         this.headers = parentsFirst(
                 opened.frames().stream().map(FrameScan.Found::content).toList());
-        reportLostAncestors();
+        Set<Hash> connected = headers.stream().map(BlockHeader::id).collect(Collectors.toSet());
+        List<BlockHeader> orphans = opened.frames().stream()
+                .map(FrameScan.Found::content)
+                .filter(header -> !connected.contains(header.id()))
+                .toList();
+        orphans.forEach(header -> places.setAside(header.id()));
+        reportLostAncestors(orphans);
     }
 
-    /** Rationale: damaged blocks are reported in bytes; the height tells an operator what that costs. */
-    private void reportLostAncestors() {
-        long reached = headers.stream()
-                .mapToLong(header -> header.height().value())
-                .max()
-                .orElse(0);
-        long before =
-                places.all().stream().mapToLong(BlockPlaces.Entry::height).max().orElse(0);
-        if (reached < before) {
+    /**
+     * Rationale: damaged blocks are reported in bytes; the height tells an operator what that costs. Orphans that are
+     * older than the newest whole branch are the rest of an abandoned one.
+     */
+    private void reportLostAncestors(List<BlockHeader> orphans) {
+        long reached = greatest(headers, header -> header.height().value());
+        long before = greatest(orphans, header -> header.height().value());
+        if (reached < before
+                && greatest(orphans, BlockHeader::timeMillis) >= greatest(headers, BlockHeader::timeMillis)) {
             report("the chain in it reached height " + before + " and now reaches " + reached
                     + ": blocks in between are gone; they are fetched from peers again");
         }
+    }
+
+    private static long greatest(List<BlockHeader> headers, ToLongFunction<BlockHeader> value) {
+        return headers.stream().mapToLong(value).max().orElse(0);
     }
 
     /** Prepares the blocks that are not frozen for being read into memory. */
@@ -142,6 +155,7 @@ final class BlockLog implements Archive, Closeable {
         Map<Hash, Block> fresh = new HashMap<>();
         List<Block> ordered = new ArrayList<>();
         for (Block block : blocks) {
+            places.takeUp(block.id());
             if (!isStored(block) && fresh.put(block.id(), block) == null) {
                 ordered.add(block);
             }
@@ -151,7 +165,7 @@ final class BlockLog implements Archive, Closeable {
         for (int i = 0; i < written.size(); i++) {
             BlockHeader header = ordered.get(i).header();
             long height = header.height().value();
-            if (frozen.id(height).filter(header.id()::equals).isPresent()) {
+            if (isFrozen(header.id(), height)) {
                 frozen.move(height, written.get(i));
             } else {
                 places.add(header, written.get(i));
@@ -176,6 +190,27 @@ final class BlockLog implements Archive, Closeable {
     @Override
     public Optional<Block> block(Hash id) {
         return entry(id).flatMap(entry -> read(id, entry, true));
+    }
+
+    @Override
+    public Optional<Block> block(Hash id, long height) {
+        return isFrozen(id, height) ? frozenBlock(height) : block(id);
+    }
+
+    private boolean isFrozen(Hash id, long height) {
+        return frozen.id(height).filter(id::equals).isPresent();
+    }
+
+    /** Height of the newest frozen block on the branch that ends with this one; empty if the log lacks a part of it. */
+    Optional<Long> frozenHeightBelow(Hash tip) {
+        Hash at = tip;
+        for (Optional<BlockPlaces.Entry> entry = places.of(at); entry.isPresent(); entry = places.of(at)) {
+            if (entry.get().height() == 1) {
+                return Optional.of(0L);
+            }
+            at = entry.get().parent();
+        }
+        return frozen.height(at);
     }
 
     @Override

@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -29,12 +33,25 @@ final class BlockPlaces {
      */
     private final Deque<Written> inOrder = new ArrayDeque<>();
 
+    /** Blocks without a known ancestor. They are kept as long as they are among the blocks that a start reads anyway. */
+    private final Set<Hash> aside = new HashSet<>();
+
     private record Written(Hash id, long offset) {}
 
     void add(BlockHeader header, LogFrame.Place place) {
         entries.put(
                 header.id(), new Entry(place, header.parent(), header.height().value()));
         inOrder.addLast(new Written(header.id(), place.offset()));
+    }
+
+    /** Notes that an ancestor of this block is missing. */
+    void setAside(Hash id) {
+        aside.add(id);
+    }
+
+    /** Notes that this block is in use again. */
+    void takeUp(Hash id) {
+        aside.remove(id);
     }
 
     Optional<Entry> of(Hash id) {
@@ -58,6 +75,9 @@ final class BlockPlaces {
             places.add(entry == null ? frozen.place(height).orElse(LOST) : entry.place());
             height++;
         }
+        if (page.first() <= frozen.height()) {
+            setAsideReplaced(page, frozen);
+        }
         int old = 0;
         long readFrom = LogHeader.BYTES;
         for (Written block : inOrder) {
@@ -73,12 +93,31 @@ final class BlockPlaces {
             Written block = inOrder.removeFirst();
             entries.computeIfPresent(
                     block.id(), (id, entry) -> entry.place().offset() == block.offset() ? null : entry);
+            aside.remove(block.id());
+        }
+    }
+
+    /** Sets aside the descendants of the frozen blocks that this page replaces. */
+    private void setAsideReplaced(FrozenPage page, FrozenBlocks frozen) {
+        Set<Hash> kept = page.entries().stream().map(FrozenPage.Entry::id).collect(Collectors.toSet());
+        List<Map.Entry<Hash, Entry>> lowestFirst = new ArrayList<>(entries.entrySet());
+        lowestFirst.sort(Comparator.comparingLong(block -> block.getValue().height()));
+        for (Map.Entry<Hash, Entry> block : lowestFirst) {
+            Hash parent = block.getValue().parent();
+            long below = block.getValue().height() - 1;
+            boolean isParentReplaced = below >= page.first()
+                    && !kept.contains(parent)
+                    && frozen.id(below).filter(parent::equals).isPresent();
+            if (isParentReplaced || aside.contains(parent)) {
+                aside.add(block.getKey());
+            }
         }
     }
 
     private boolean isNeeded(Written block, FrozenPage page) {
         Entry entry = entries.get(block.id());
         return entry != null
+                && !aside.contains(block.id())
                 && entry.place().offset() == block.offset()
                 && (entry.height() > page.last() || page.sideBlocks().contains(block.id()));
     }

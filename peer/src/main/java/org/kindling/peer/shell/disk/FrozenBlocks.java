@@ -103,11 +103,32 @@ final class FrozenBlocks implements FrozenChain, Closeable {
             entries.add(new FrozenPages.Entry(places.get(i), entry.id(), entry.work()));
         }
         int number = (int) (page.first() / FrozenPage.BLOCKS);
-        opened.ids().removeFrom(number);
+        if (number < opened.pages().pages()) {
+            replace(opened, number, readFrom, page.history(), entries);
+            return;
+        }
         opened.pages().write(number, readFrom, page.history(), entries, isBulk);
         if (!isBulk) {
             opened.addIds();
         }
+    }
+
+    /**
+     * Writes a page in place of another one and all later ones. Rationale for the order: a crash must not leave pages
+     * or ids of two branches, and the blocks below the fork stay readable. Searches by id wait, because the ids of some
+     * earlier pages are written again.
+     */
+    private void replace(
+            OpenFiles opened, int number, long readFrom, MountainRange history, List<FrozenPages.Entry> entries)
+            throws IOException {
+        synchronized (opened.ids()) {
+            opened.ids().removeFrom(number);
+            opened.pages().removeFrom(number + 1);
+            opened.pages().sync();
+            opened.pages().write(number, readFrom, history, entries, false);
+            opened.addIds();
+        }
+        damaged.removeIf(id -> !contains(id));
     }
 
     /**

@@ -160,7 +160,9 @@ final class FrozenIds implements Closeable {
     /** Removes the ids of this page and all later ones; those of some earlier pages may go, too. */
     synchronized void removeFrom(int page) throws IOException {
         while (pages() > page) {
-            delete(tables.remove(tables.size() - 1));
+            Table last = tables.remove(tables.size() - 1);
+            delete(last);
+            PrivateFiles.syncFolder(last.path());
         }
     }
 

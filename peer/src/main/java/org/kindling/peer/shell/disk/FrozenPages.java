@@ -28,7 +28,10 @@ import org.kindling.protocol.crypto.MountainRange;
  */
 final class FrozenPages implements Closeable {
     private static final long MAGIC = 0x4b494e4446525a00L;
-    private static final int VERSION = 1;
+
+    /** Version 1 has the same layout, but only justified blocks: its readers cannot return from a frozen branch. */
+    private static final int VERSION = 2;
+
     private static final int HEADER_BYTES = 32;
     private static final int PEAKS_MAX = 64;
     /** At most this many pages are written without a sync. */
@@ -42,12 +45,14 @@ final class FrozenPages implements Closeable {
 
     private final LogFile file;
     private final long salt;
+    private int version;
     private volatile int pages;
 
     /** @param work total weight of the chain up to and including the block */
     record Entry(LogFrame.Place place, Hash id, BigInteger work) {}
 
-    private FrozenPages(LogFile file, long salt) throws IOException {
+    private FrozenPages(LogFile file, long salt, int version) throws IOException {
+        this.version = version;
         this.file = file;
         this.salt = salt;
         int stored = (int) Math.max(0, (file.size() - HEADER_BYTES) / PAGE_BYTES);
@@ -73,19 +78,22 @@ final class FrozenPages implements Closeable {
             LogFile file = opener.open(path);
             ByteBuffer found = ByteBuffer.allocate(HEADER_BYTES);
             file.read(found, 0);
-            if (found.clear().equals(header)) {
-                return new FrozenPages(file, salt);
+            int version = found.getInt(Long.BYTES);
+            if (version >= 1
+                    && version <= VERSION
+                    && found.putInt(Long.BYTES, VERSION).clear().equals(header)) {
+                return new FrozenPages(file, salt, version);
             }
             file.close();
-            if (found.getLong(0) == MAGIC && found.getInt(Long.BYTES) > VERSION) {
+            if (found.getLong(0) == MAGIC && version > VERSION) {
                 reports.accept(new DiskReport(
                         DiskReport.Kind.REBUILT,
                         path,
-                        "has format " + found.getInt(Long.BYTES) + " of a later version; it is built again"));
+                        "has format " + version + " of a later version; it is built again"));
             }
         }
         PrivateFiles.rewrite(path, header.array());
-        return new FrozenPages(opener.open(path), salt);
+        return new FrozenPages(opener.open(path), salt, VERSION);
     }
 
     int pages() {
@@ -120,7 +128,7 @@ final class FrozenPages implements Closeable {
     }
 
     /**
-     * Writes a page; later ones are removed.
+     * Writes the last page again, or the next one.
      *
      * @param isOneOfMany more pages follow at once, so that one sync is enough for several
      */
@@ -139,7 +147,11 @@ final class FrozenPages implements Closeable {
             bytes.position(bytes.position() + WORK_BYTES - work.length).put(work);
         }
         bytes.putInt(checksum(page, bytes.slice(0, CHECKED_BYTES))).flip();
-        pages = Math.min(pages, page);
+        if (version < VERSION) {
+            file.write(ByteBuffer.allocate(Integer.BYTES).putInt(VERSION).flip(), Long.BYTES);
+            file.force();
+            version = VERSION;
+        }
         file.write(bytes, HEADER_BYTES + (long) page * PAGE_BYTES);
         file.truncate(HEADER_BYTES + (page + 1L) * PAGE_BYTES);
         if (!isOneOfMany || page % SYNCED_PAGES == 0) {

@@ -68,6 +68,10 @@ public final class Index implements Closeable {
     private CleanShutdownMark.Reach reach = CleanShutdownMark.Reach.NOTHING;
     private @Nullable IndexTables tables;
     private Optional<Block> latestRead = Optional.empty();
+
+    /** Height up to which frozen blocks are on the followed chain, as far as it is known. */
+    private long frozenMax = Long.MAX_VALUE;
+
     private int rebuilds;
     private Instant lastRebuild = Instant.EPOCH;
     private Duration pause = Duration.ZERO;
@@ -145,6 +149,9 @@ public final class Index implements Closeable {
     }
 
     private boolean move(IndexTables opened, Hash tip, int max) {
+        if (reach.height() < blocks.frozen().height()) {
+            blocks.frozenHeightBelow(tip).ifPresent(height -> frozenMax = height);
+        }
         int left = max - addFrozen(opened, max);
         if (left == 0 || isBelowFrozenEnd() || !path.isFound(tip, reach.height(), opened::blockAt)) {
             return false;
@@ -193,7 +200,7 @@ public final class Index implements Closeable {
     /** Whether the next block to add is frozen, so that no search for the path to it is needed. */
     private boolean isBelowFrozenEnd() {
         FrozenChain frozen = blocks.frozen();
-        return reach.height() < frozen.height()
+        return reach.height() < Math.min(frozen.height(), frozenMax)
                 && (reach.height() == 0
                         || frozen.id(reach.height())
                                 .filter(reach.block()::equals)
@@ -218,21 +225,35 @@ public final class Index implements Closeable {
     private void removeAbove(IndexTables opened, long height) {
         opened.removePositions(height + 1);
         while (reach.height() > height) {
+            Optional<Block> block = blocks.block(reach.block(), reach.height());
+            if (block.isEmpty()) {
+                removeForgotten(opened);
+                return;
+            }
+            removeReferences(opened, block.get());
             removeLast(opened);
         }
     }
 
-    /** Removes what the tables have of the last block besides positions. */
-    private void removeLast(IndexTables opened) {
-        Block block = blocks.block(reach.block())
-                .orElseThrow(
-                        () -> new IllegalStateException("block " + reach.height() + " is gone from the block log"));
+    /** Removes all blocks down to the fork without reading them: the pages of another branch have replaced them. */
+    private void removeForgotten(IndexTables opened) {
+        opened.removePositions(path.fork() + 1);
+        opened.removeReferences(path.fork() + 1);
+        while (reach.height() > path.fork()) {
+            removeLast(opened);
+        }
+    }
+
+    private static void removeReferences(IndexTables opened, Block block) {
         int index = 0;
         for (Transaction transaction : block.transactions()) {
             ChainPosition position = new ChainPosition(block.height(), index++);
             PaymentReference.in(transaction)
                     .ifPresent(found -> opened.removeReference(found.payment(), transaction.sender(), position));
         }
+    }
+
+    private void removeLast(IndexTables opened) {
         opened.removeBlock(reach.height());
         long below = reach.height() - 1;
         reach = below == 0

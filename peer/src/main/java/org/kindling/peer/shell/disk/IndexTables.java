@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
@@ -146,6 +147,17 @@ final class IndexTables implements Closeable {
         if (reference(payment, sender).equals(Optional.of(position))) {
             references.remove(referenceKey(payment, sender));
         }
+    }
+
+    /** Removes the references in all blocks from this height on; reads the whole table. */
+    void removeReferences(long height) {
+        List<byte[]> keys = new ArrayList<>();
+        references.forEach((byte[] key, byte[] place) -> {
+            if (position(ByteBuffer.wrap(place)).height().value() >= height) {
+                keys.add(key);
+            }
+        });
+        keys.forEach(references::remove);
     }
 
     void addLine(Address address, ChainPosition position) {

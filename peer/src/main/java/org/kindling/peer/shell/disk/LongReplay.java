@@ -30,7 +30,7 @@ record LongReplay(NetworkSpec spec, BlockLog blocks, SnapshotStore snapshots, Co
     Optional<Snapshot> run(Optional<Snapshot> newest) {
         long end = blocks.frozen().height();
         long begin = newest.map(snapshot -> snapshot.height().value()).orElse(0L);
-        if (end - begin <= SHORT) {
+        if (end - begin <= SHORT || newest.filter(this::isOnOtherBranch).isPresent()) {
             return newest;
         }
         StateReplay replay = newest.flatMap(this::continueAt).orElseGet(() -> StateReplay.atGenesis(spec));
@@ -58,6 +58,14 @@ record LongReplay(NetworkSpec spec, BlockLog blocks, SnapshotStore snapshots, Co
         Snapshot reached = replay.snapshot();
         snapshots.write(reached);
         return Optional.of(reached);
+    }
+
+    /** Whether the best chain has left the frozen blocks, whose pages are not replaced yet. */
+    private boolean isOnOtherBranch(Snapshot snapshot) {
+        return blocks.frozen()
+                .id(snapshot.height().value())
+                .filter(id -> !id.equals(snapshot.block()))
+                .isPresent();
     }
 
     private Optional<StateReplay> continueAt(Snapshot snapshot) {

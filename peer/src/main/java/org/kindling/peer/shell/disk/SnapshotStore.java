@@ -81,7 +81,7 @@ final class SnapshotStore {
                 SnapshotFile.write(fresh, network, snapshot);
                 PrivateFiles.replace(fresh, file);
             });
-            deleteOld();
+            deleteOld(file);
         } catch (IOException e) {
             reports.accept(new DiskReport(
                     DiskReport.Kind.WRITE_FAILED,
@@ -149,8 +149,12 @@ final class SnapshotStore {
                         .allMatch(header -> header.historyRoot().equals(historyRoot));
     }
 
-    private void deleteOld() throws IOException {
+    /** Also deletes those above the written one: they are of a branch that the best chain has left. */
+    private void deleteOld(Path written) throws IOException {
         List<Path> files = newestFirst();
+        while (files.indexOf(written) > 0) {
+            Files.delete(files.remove(0));
+        }
         for (Path old : files.subList(Math.min(KEPT, files.size()), files.size())) {
             Files.delete(old);
         }

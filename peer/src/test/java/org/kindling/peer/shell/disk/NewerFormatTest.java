@@ -155,7 +155,7 @@ final class NewerFormatTest {
                 path.resolve("frozen/pages"),
                 ByteBuffer.allocate(32)
                         .put("KINDFRZ\0".getBytes(StandardCharsets.US_ASCII))
-                        .putInt(2)
+                        .putInt(3)
                         .put(salt)
                         .array());
 
@@ -167,7 +167,7 @@ final class NewerFormatTest {
         }
 
         assertThat(reports.lines())
-                .anyMatch(line -> line.startsWith("rebuilt file=pages has format 2"))
+                .anyMatch(line -> line.startsWith("rebuilt file=pages has format 3"))
                 .anyMatch(line -> line.startsWith("ignored file=index.clean the file is of a later format"))
                 .anyMatch(line -> line.endsWith("this version of kindling does not read its format"));
     }

@@ -160,7 +160,18 @@ final class BodyHandler {
     List<ChainChange> computed(BlockOutcome outcome, Outbox outbox) {
         OutcomeHandler handler = new OutcomeHandler(outbox, new ArrayList<>());
         outcome.fold(handler);
+        resumeBestBranch(outbox);
         return handler.changes();
+    }
+
+    /**
+     * Goes on with a body that has waited since before its branch became the best one. Rationale: it is not fetched
+     * again, and no blocks are frozen while the best branch of headers is beside the best chain.
+     */
+    private void resumeBestBranch(Outbox outbox) {
+        if (pending.size() > 0) {
+            tree.best().at(firstUnappliedHeight()).ifPresent(node -> applyOrRebuild(node, outbox));
+        }
     }
 
     /** The lowest height on the heaviest branch of headers whose block is not applied. */
@@ -284,7 +295,7 @@ final class BodyHandler {
 
     private void rebuildBelow(BlockNode node, Outbox outbox) {
         BlockNode below = node;
-        while (below.status() == Status.BODY_CHECKED) {
+        while (pending.isAt(below.id(), Stage.WAITING)) {
             below = below.parentOrFail();
         }
         if (below.isApplied() && below.state().isEmpty() && leadsToHeaviest(node)) {

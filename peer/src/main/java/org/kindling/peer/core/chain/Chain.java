@@ -69,7 +69,8 @@ public final class Chain {
                 limits.chain(),
                 recoveredState
                         .snapshot()
-                        .filter(snapshot -> applied.contains(snapshot.block(), snapshot.height().value()))
+                        .filter(snapshot -> applied.contains(
+                                snapshot.block(), snapshot.height().value()))
                         .map(snapshot -> snapshot.height().value())
                         .orElse(0L),
                 restored.transactions());

@@ -188,6 +188,8 @@ public final class LogFreezer {
             return true;
         }
         Node checkpoint = nodes.get(lastFinal.get().block());
-        return checkpoint == null ? !hasLostBranch : !branch(checkpoint, checkpoint.height()).isEmpty();
+        return checkpoint == null
+                ? !hasLostBranch
+                : !branch(checkpoint, checkpoint.height()).isEmpty();
     }
 }

@@ -36,6 +36,24 @@ final class BranchesTest {
     }
 
     @Test
+    void aBodyThatArrivedWhileAnotherBranchWasSoughtIsAppliedOnceItsOwnIs() {
+        List<Block> best = ledger.run(ledger.genesis(), MINER, 30);
+        Block early = ledger.next(best.get(1), address(BOB));
+        Block other = ledger.next(best.get(2), address(CAROL));
+        peer.take(best.subList(0, 29)).take(early, other);
+        chain.seek(early.id());
+        peer.offerBody(early);
+        chain.seek(other.id());
+        peer.computation();
+
+        chain.seek(early.id());
+        peer.take(best.get(29));
+
+        assertThat(chain.hasBlock(early.id())).isTrue();
+        assertThat(chain.bestHeader()).isEqualTo(chain.tip());
+    }
+
+    @Test
     void headersThatContinueTheBestChainDoNotCompete() {
         List<Block> best = ledger.run(ledger.genesis(), MINER, 4);
         peer.take(best.subList(0, 2));

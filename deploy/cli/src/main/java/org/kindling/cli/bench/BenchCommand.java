@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
+            BenchPeerCommands.Stall.class,
             BenchPeerCommands.Memory.class
         },
         footerHeading = "%nExamples:%n",

@@ -178,6 +178,42 @@ final class BenchPeerCommands {
         }
     }
 
+    /** {@code kindling bench stall}. */
+    @Command(
+            name = "stall",
+            description = {
+                "Measure heap and start time of a peer after many slots without finality.",
+                "Compares it with a healthy peer that has as many blocks, and prints both and their ratios."
+            },
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling bench stall --slots 100000 --json")
+    static final class Stall implements Runnable {
+        @Mixin
+        private Printer printer;
+
+        @Option(
+                names = "--slots",
+                defaultValue = "100000",
+                paramLabel = "N",
+                description = "Number of slots without finality (default: ${DEFAULT-VALUE}).")
+        private int slots;
+
+        @Option(
+                names = "--starts",
+                defaultValue = "5",
+                paramLabel = "N",
+                description = "Number of starts of each peer (default: ${DEFAULT-VALUE}).")
+        private int starts;
+
+        @Override
+        public void run() {
+            int count = BenchCommand.positive(slots, "--slots");
+            int times = BenchCommand.positive(starts, "--starts");
+            BenchPeerCommands.run(printer, folder -> new StallBench(count, times, folder, printer::message)::run);
+        }
+    }
+
     /** {@code kindling bench memory}. */
     @Command(
             name = "memory",

@@ -48,6 +48,17 @@ final class PeerBenchesIT {
     }
 
     @Test
+    void aStalledPeerIsComparedWithAHealthyOne() throws Exception {
+        ObjectNode result = new StallBench(200, 1, folder, message -> {}).run();
+
+        assertThat(result.path("stalled").path("slotsNotFinal").asInt()).isGreaterThanOrEqualTo(200);
+        assertThat(result.path("healthy").path("slotsNotFinal").asInt()).isEqualTo(2);
+        assertThat(result.path("stalledToHealthy"))
+                .hasSize(4)
+                .allSatisfy(ratio -> assertThat(ratio.asDouble()).isPositive());
+    }
+
+    @Test
     void memoryIsMeasuredIdleAndUnderLoad() {
         MemoryBench.Plan plan = new MemoryBench.Plan(1, Duration.ofSeconds(1), 2_000);
 

@@ -96,6 +96,20 @@ final class LogFreezerTest {
         assertThat(freezer.isOnFinalBranch()).isFalse();
     }
 
+    @Test
+    void aFinalCheckpointOnAForgottenBranchShowsThatTheWrongBlocksWereFrozen() {
+        NetworkSpec spec = StakeChainFixture.spec(Voting.Stall.WAIT, StakeChainFixture.keys(1));
+        List<Block> log = new ArrayList<>(signed(spec, Genesis.of(spec).block(), BLOCKS, 0));
+        List<Block> other = signed(spec, log.get(99), 20, 1);
+        log.addAll(110, other.subList(0, 10));
+        log.addAll(other.subList(10, 20));
+        Checkpoint checkpoint = new Checkpoint(Slot.of(BLOCKS), other.get(19).id());
+        LogFreezer freezer = new LogFreezer(spec, frozen, Optional.of(checkpoint));
+
+        assertThat(read(log, freezer)).isNotEmpty();
+        assertThat(freezer.isOnFinalBranch()).isFalse();
+    }
+
     private List<FrozenPage> read(List<Block> log, LogFreezer freezer) {
         List<FrozenPage> pages = new ArrayList<>();
         for (Block block : log) {

@@ -3,6 +3,8 @@ package org.kindling.peer.lab.scenario.finality;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import org.kindling.peer.boundary.FrozenChain;
 import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
@@ -13,19 +15,41 @@ import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.measure.Slots;
 import org.kindling.protocol.ledger.Voting;
 
-/** Few states are kept, so that blocks are frozen early, and the reunion reverts frozen ones. */
+/**
+ * A stall of finality so long that blocks which are not final are frozen, and a reunion that reverts them.
+ *
+ * <p>Few states are kept, so that blocks are frozen early.
+ */
 public final class ValidatorsApartForLong extends Scenario {
     private static final int STATES_KEPT = 16;
     private static final int SLOTS_MAX = 8 * FrozenPage.BLOCKS;
+    private static final int RETURN_SLOTS = 40;
     private static final int CRASHES = 3;
     private static final double SLOTS_BETWEEN_CRASHES_MAX = 4;
 
-    public ValidatorsApartForLong() {
+    private final boolean isLighterFinal;
+
+    private ValidatorsApartForLong(String name, String fault, boolean isLighterFinal) {
         super(
-                "validators-apart-for-long",
+                name,
                 4,
-                "Two halves of the validators are apart until each has moved blocks that are not final out of memory; peers crash before and during the reunion, and finality must resume on one branch.",
+                fault + "; peers crash before and during the reunion, and finality must resume on one branch.",
                 Voting.Stall.WAIT);
+        this.isLighterFinal = isLighterFinal;
+    }
+
+    public static ValidatorsApartForLong inHalves() {
+        return new ValidatorsApartForLong(
+                "validators-apart-for-long",
+                "Two halves of the validators are apart until each has frozen blocks that are not final",
+                false);
+    }
+
+    public static ValidatorsApartForLong returningApart() {
+        return new ValidatorsApartForLong(
+                "validators-return-apart",
+                "One validator runs alone until it has frozen blocks that are not final, and the others return apart from it and finalise a lighter branch",
+                true);
     }
 
     @Override
@@ -41,17 +65,22 @@ public final class ValidatorsApartForLong extends Scenario {
         run.bootstrap(10, 0.05);
         simulation.run(Slots.of(10));
 
-        simulation.network().split(index -> index % 2);
+        simulation.network().split(index -> isLighterFinal ? Math.min(index, 1) : index % 2);
+        List<LabPeer> absent = simulation.living().stream()
+                .filter(peer -> isLighterFinal && peer.index() > 0)
+                .toList();
+        absent.forEach(simulation::crash);
         simulation.run(Slots.of(2));
         PeerView.Finality before = Slots.latest(run);
-        long pages = 1 + random.nextInt(2);
-        boolean isFrozen = simulation.runUntil(
-                () -> run.honest().stream()
-                        .allMatch(peer -> peer.disk().frozen().height() >= pages * FrozenPage.BLOCKS),
-                Slots.of(1),
-                Slots.of(SLOTS_MAX));
+        long pages = 1L + random.nextInt(2);
+        boolean isFrozen = awaitAll(run, peer -> peer.disk().frozen().height() >= pages * FrozenPage.BLOCKS);
         run.expect(isFrozen, "blocks stay in memory while nothing becomes final");
-        run.expect(Slots.latest(run).last().equals(before.last()), "half of the validators finalised a checkpoint");
+        run.expect(Slots.latest(run).last().equals(before.last()), "a minority finalised a checkpoint");
+        absent.forEach(simulation::start);
+        simulation.run(Slots.of(RETURN_SLOTS));
+        run.expect(
+                Slots.latest(run).last().equals(before.last()) != isLighterFinal,
+                "only two thirds of the validators finalise, and they must");
         restartOne(simulation, random);
 
         simulation.network().heal();
@@ -67,13 +96,24 @@ public final class ValidatorsApartForLong extends Scenario {
         restartOne(simulation, random);
 
         run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        boolean isReplaced = awaitAll(run, ValidatorsApartForLong::hasFrozenItsBestChain);
+        run.expect(isReplaced, "the frozen blocks of the abandoned branch are not replaced");
+        restartOne(simulation, random);
         run.expectAgreement();
-        long frozenIds = run.honest().stream()
-                .map(peer -> peer.disk().frozen().id(FrozenPage.BLOCKS))
-                .distinct()
-                .count();
-        run.expect(frozenIds == 1, "the frozen blocks of the abandoned branch are not replaced");
         run.expectFault("partition");
+    }
+
+    private static boolean awaitAll(ScenarioRun run, Predicate<LabPeer> condition) {
+        Simulation simulation = run.simulation();
+        return simulation.runUntil(
+                () -> simulation.living().stream().allMatch(condition), Slots.of(1), Slots.of(SLOTS_MAX));
+    }
+
+    private static boolean hasFrozenItsBestChain(LabPeer peer) {
+        FrozenChain frozen = peer.disk().frozen();
+        return frozen.id(frozen.height())
+                .filter(peer.view().orElseThrow()::isOnBestChain)
+                .isPresent();
     }
 
     private static void restartOne(Simulation simulation, SplittableRandom random) {

@@ -71,6 +71,11 @@ public enum Fault {
     AMOUNT_OVERFLOW(Blame.HOSTILE, "amounts whose sum exceeds the maximum supply"),
     MEMPOOL_FULL(Blame.NONE, "no room in the mempool for this fee"),
     TOO_MANY_PENDING(Blame.NONE, "too many pending transactions of one sender"),
+    NONCE_GAP(Blame.NONE, "a transaction behind a missing nonce, while too many others wait behind one"),
+    REPLACED_TOO_OFTEN(Blame.NONE, "a replacement without a fee of a transaction that was replaced too often"),
+    DECISION_WAITS(Blame.NONE, "a membership change that repeats one that is waiting for a block"),
+    DECISION_CONTRADICTED(Blame.NONE, "a membership change that contradicts one that is waiting for a block"),
+    TOO_MANY_UNSETTLED(Blame.NONE, "too many transactions submitted to this peer are not final yet"),
 
     // blocks
     BLOCK_VERSION(Blame.HOSTILE, "a block of an unknown version"),
@@ -161,6 +166,11 @@ public enum Fault {
                 "ask an administrator of the network for a new invitation";
             case NOT_A_MEMBER -> "ask an administrator of the network for an invitation";
             case ALREADY_A_MEMBER -> "a removed member returns if an administrator promotes it again";
+            case NONCE_GAP -> "send the transactions of a wallet in the order of their nonces, from its next nonce on";
+            case REPLACED_TOO_OFTEN -> "pay a fee, or wait until it is in a block";
+            case DECISION_WAITS -> "the waiting one takes effect with the next block";
+            case DECISION_CONTRADICTED -> "decide again when the waiting one is in a block, or cancel it";
+            case TOO_MANY_UNSETTLED -> "submit to another peer, or again when blocks become final";
             case CERTIFICATE_OF_ANOTHER_NETWORK -> "check that the network spec belongs to the same network";
             case CERTIFICATE_TOO_OLD -> "show certificates in the order of their slots";
             case CERTIFICATE_UNTRUSTED ->

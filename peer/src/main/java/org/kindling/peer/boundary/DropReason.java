@@ -6,7 +6,7 @@ import org.kindling.protocol.ledger.Height;
 /**
  * Why a transaction submitted here was dropped.
  *
- * @param fault the rule that it violates now
+ * @param fault the rule that it violates in a final block, or that a replacement makes it violate
  * @param nonce of the transaction
  * @param expiry of the transaction
  */
@@ -16,7 +16,11 @@ public record DropReason(Fault fault, long nonce, Height expiry) {
         return switch (fault) {
             case NONCE_USED -> "nonce " + nonce + " of its sender was used by another transaction";
             case TRANSACTION_EXPIRED -> "it expired at height " + expiry;
-            default -> "it was replaced by one with a higher fee, or the balance of its sender is too low";
+            case CONFLICTING_TRANSACTION ->
+                "it was replaced by one with a higher fee or an earlier expiry that also has nonce " + nonce;
+            case BALANCE_TOO_LOW -> "the balance of its sender is too low";
+            case MEMBER_CHANGED_SINCE -> "the decisions about its member in the ledger are not those that it follows";
+            default -> "it is void: " + fault.text();
         };
     }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Height;
@@ -203,8 +204,7 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
     }
 
     /**
-     * A transaction submitted here has left the mempool without being included; it is void unless it is submitted
-     * again.
+     * A transaction submitted here is void in a final block, or was replaced; this peer does not send it again.
      */
     record SubmissionDropped(Hash transaction, DropReason why) implements Alarm {
         /** The reason for people. */
@@ -219,6 +219,25 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
                     Field.of("transaction", transaction),
                     Field.of("reason", reason()),
                     Field.of("fault", why.fault().slug()));
+        }
+    }
+
+    /**
+     * A decision of administrators that was submitted here is not in effect.
+     *
+     * @param fault why it is void on the best chain; empty if its block was abandoned, and it waits again
+     */
+    record DecisionReverted(Hash transaction, PublicKey member, Optional<Fault> fault) implements Alarm {
+        @Override
+        public Description description() {
+            return Description.of(
+                    "reverted-decision",
+                    Field.of("transaction", transaction),
+                    Field.of("member", member.hex()),
+                    Field.of(
+                            "reason",
+                            fault.map(known -> "it is void: " + known.text()).orElse("its block was abandoned")),
+                    Field.of("cause", fault.map(Fault::slug).orElse("abandoned-block")));
         }
     }
 

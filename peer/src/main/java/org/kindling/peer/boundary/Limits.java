@@ -220,7 +220,12 @@ public record Limits(
             int replacementPercent,
             int nonceAheadMax,
             int expiryAheadMax,
-            int unverifiedMax) {}
+            int unverifiedMax) {
+        /** The lowest fee that replaces a waiting transaction with this fee. */
+        public long replacementFee(long fee) {
+            return Math.max(fee + 1, fee + fee / 100 * replacementPercent + fee % 100 * replacementPercent / 100);
+        }
+    }
 
     /**
      * @param bodyBytesMax memory for bodies that are being checked, waiting or not on disk yet; a quarter more for the

@@ -93,7 +93,21 @@ public interface PeerView {
     /** The next nonce of this address: after all its waiting transactions without a gap. */
     long nextNonce(Address address);
 
+    /** A transaction in the mempool, or one submitted here that is neither in a block nor dropped. */
     Optional<Transaction> waiting(Hash transaction);
+
+    /** What keeps a waiting transaction out of the next block. Nothing in other implementations. */
+    default Delay delay(Transaction waiting) {
+        return Delay.NONE;
+    }
+
+    /**
+     * The waiting decisions of administrators that can all take effect, in the order in which they do. Empty in other
+     * implementations.
+     */
+    default List<Transaction> waitingDecisions() {
+        return List.of();
+    }
 
     /** Waiting transactions of this address, in the order of their nonces. */
     List<Transaction> waitingOf(Address sender);

@@ -316,15 +316,10 @@ final class BlockHandler {
                 moved.abandoned(),
                 components.chain.state(),
                 components.chain.head().height().next());
-        List<Hash> included = components.own.tipMoved(moved.adopted(), moved.abandoned());
+        List<Hash> included = components.own.tipMoved(moved.adopted(), moved.abandoned(), components.chain);
         if (moved.adopted().stream().noneMatch(block -> ownBlocks.containsKey(block.id()))) {
             components.submissionRate.included(included, nowMillis);
         }
-        components.own.readmitAll(
-                components.mempool,
-                components.chain.state(),
-                components.chain.head().height().next(),
-                components.out);
         if (!moved.abandoned().isEmpty()) {
             components.out.report(new Fact.BranchAbandoned(
                     Height.of(moved.abandoned().get(0).height().value() - 1),
@@ -354,8 +349,7 @@ final class BlockHandler {
                                 nowMillis - block.header().timeMillis(),
                                 block.sizeBytes(),
                                 ownBlocks.containsKey(block.id())),
-                        new CongestionControl.Backlog(
-                                components.mempool.bytes(), components.mempool.readyBytes(components.chain.state())),
+                        new CongestionControl.Backlog(components.mempool.bytes(), components.mempool.readyBytes()),
                         nowMillis);
             }
         });
@@ -365,7 +359,7 @@ final class BlockHandler {
 
     private void save(Snapshot snapshot) {
         components.pendingOperations.expect(
-                components.out.persist(List.of(new StoredEntry.StateSnapshot(snapshot))),
+                components.out.persist(List.of(components.own.settlement.entry(snapshot, components))),
                 new PendingOperation.Housekeeping());
     }
 
@@ -408,7 +402,7 @@ final class BlockHandler {
                 if (components.mempool.contains(transaction.id())) {
                     waitingAgain.add(transaction.id());
                 } else {
-                    components.gossip.forget(transaction);
+                    components.gossip.forgetRemoved(transaction.id());
                 }
             }
         }

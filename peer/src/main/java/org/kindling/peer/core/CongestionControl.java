@@ -102,6 +102,15 @@ final class CongestionControl {
                         && waitingBytes - stuckBytes < BLOCKS_WAITING_MAX * blockBytes;
     }
 
+    /**
+     * Whether a transaction without a fee may wait although the others take all room.
+     *
+     * @param claimedBytes the room of which its holder has a fair share
+     */
+    boolean hasShare(long claimedBytes, long unsentMillis) {
+        return hasRoom(0, unsentMillis) && claimedBytes < BLOCKS_WAITING_MAX * blockBytes;
+    }
+
     void applied(Arrival block, Backlog backlog, long nowMillis) {
         if (block.delayMillis() > SLOTS_MAX * slotMillis) {
             return;

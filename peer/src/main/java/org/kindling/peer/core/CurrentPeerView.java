@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.ConsensusKind;
+import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.MempoolPage;
@@ -237,12 +238,23 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public long nextNonce(Address address) {
-        return components.mempool.nextNonce(address, account(address));
+        return components.own.nextNonce(address, account(address), components.mempool);
     }
 
     @Override
     public Optional<Transaction> waiting(Hash transaction) {
-        return components.mempool.find(transaction);
+        return components.mempool.find(transaction).or(() -> components.own.waiting(transaction));
+    }
+
+    @Override
+    public Delay delay(Transaction waiting) {
+        return components.own.delay(waiting, account(waiting.sender()), components.mempool);
+    }
+
+    @Override
+    public List<Transaction> waitingDecisions() {
+        return components.mempool.decisions(
+                components.chain.state(), components.chain.height().next());
     }
 
     @Override

@@ -4,21 +4,26 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.Verdict.Waiting.Obstacle;
 import org.kindling.peer.core.gossip.Gossip;
+import org.kindling.peer.core.mempool.Origin;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.validation.CheckTransactions;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -29,13 +34,23 @@ import org.kindling.protocol.ledger.Transaction;
 final class TransactionHandler {
     private static final long REMIND_MILLIS = 10_000;
     private static final int CHECKED_AT_ONCE = 256;
+    /** Least time between two writes of the list of dropped transactions. */
+    private static final long SAVE_DROPPED_MILLIS = 1_000;
 
     private final PeerComponents components;
     /** Submissions that wait for the check of earlier ones. */
     private final List<Event.Submitted> submissions = new ArrayList<>();
 
     private int checksOfSubmissions;
+    /** Submissions that are being checked or written. */
+    private int undecided;
+
     private int unverified;
+    private @Nullable Checkpoint lastFinal;
+    private long nextSaveMillis;
+    /** Whether the list on disk may name a transaction that is submitted again. */
+    private boolean isSaveOwed;
+
     private long nextReminderMillis;
 
     TransactionHandler(PeerComponents components, long nowMillis) {
@@ -49,35 +64,76 @@ final class TransactionHandler {
 
     // ------------------------------------------------------------------ submitted here
 
-    /** Restores acknowledged submissions of earlier runs to the mempool, unless a block includes them. */
+    /** Continues to follow the acknowledged submissions of earlier runs. */
+    void restore(RecoveredState recoveredState) {
+        recoveredState.snapshot().ifPresent(components.own.settlement::startAt);
+        components.own.restoreDropped(recoveredState.dropped());
+        recovered(recoveredState.ownTransactions().stream()
+                .filter(transaction -> components.own.dropped(transaction.id()).isEmpty())
+                .toList());
+    }
+
+    /** Follows own transactions that need not be written, and adds them to the mempool unless their nonce is used. */
     void recovered(List<Transaction> transactions) {
-        if (!transactions.isEmpty()) {
-            check(Optional.empty(), transactions);
+        List<Transaction> open = new ArrayList<>();
+        for (Transaction transaction : transactions) {
+            components.own.revive(transaction.id());
+            if (OwnTransactions.isNonceUsed(transaction, components.chain)) {
+                components.own.addOutsideMempool(transaction, components.chain);
+            } else {
+                open.add(transaction);
+            }
+        }
+        if (!open.isEmpty()) {
+            check(Optional.empty(), open);
         }
     }
 
     void submitted(Event.Submitted event, long nowMillis) {
         Transaction transaction = event.transaction();
-        if (components.mempool.contains(transaction.id())) {
+        if (components.mempool.contains(transaction.id())
+                || components.own.waiting(transaction.id()).isPresent()) {
             report(event.token(), transaction, Verdict.ALREADY_KNOWN);
             return;
         }
         Verdict verdict = components.isStorageBroken
                 ? new Verdict.Waiting(Obstacle.STORAGE_REFUSES)
                 : components.mempool.submittable(transaction, components.chain.state(), next());
-        if (!verdict.isAccepted()) {
+        // The missing nonce may be among the undecided ones.
+        boolean isOpen = undecided > 0 && verdict.refusal().equals(Optional.of(Fault.NONCE_GAP));
+        if (!verdict.isAccepted() && !isOpen) {
             report(event.token(), transaction, verdict);
-        } else if (hasRoom(nowMillis) || components.mempool.isOutbidBy(transaction)) {
-            components.submissionRate.taken(transaction, nowMillis);
-            submissions.add(event);
-            checkSubmissions();
-        } else {
-            report(event.token(), transaction, new Verdict.Rejected(Fault.TOO_FAST));
+            return;
         }
+        Optional<Fault> overload = overload(transaction, nowMillis);
+        if (overload.isPresent()) {
+            report(event.token(), transaction, new Verdict.Rejected(overload.get()));
+            return;
+        }
+        components.submissionRate.taken(transaction, nowMillis);
+        undecided++;
+        submissions.add(event);
+        checkSubmissions();
     }
 
-    private boolean hasRoom(long nowMillis) {
-        return components.congestion.hasRoom(components.mempool.bytes(), components.unsentMillis(nowMillis))
+    /** Why this peer takes no further transaction like this one now. */
+    private Optional<Fault> overload(Transaction transaction, long nowMillis) {
+        Payload payload = transaction.body().payload();
+        boolean isUrgent = payload instanceof Payload.ChangeMember
+                && components.mempool.isUrgent(transaction, components.chain.state(), next());
+        if (!components.own.hasRoom(
+                components.setup.spec().voting().isOn(), isUrgent || payload instanceof Payload.GoOn)) {
+            return Optional.of(Fault.TOO_MANY_UNSETTLED);
+        }
+        return isUrgent || hasRoom(transaction, nowMillis) || components.mempool.isOutbidBy(transaction)
+                ? Optional.empty()
+                : Optional.of(Fault.TOO_FAST);
+    }
+
+    private boolean hasRoom(Transaction transaction, long nowMillis) {
+        long unsentMillis = components.unsentMillis(nowMillis);
+        return (components.congestion.hasRoom(components.mempool.bytes(), unsentMillis)
+                        || components.congestion.hasShare(components.mempool.roomClaimedBy(transaction), unsentMillis))
                 && components.submissionRate.hasRoom(nowMillis);
     }
 
@@ -109,11 +165,12 @@ final class TransactionHandler {
                 submission = checked.next();
             }
             components.chain.remember(verified);
-            Verdict verdict = components.mempool.admissible(verified.transaction(), components.chain.state(), next());
+            Verdict verdict = components.mempool.admissible(
+                    verified.transaction(), Origin.LOCAL, components.chain.state(), next());
             if (verdict.isAccepted()) {
                 worthLogging.add(new PendingOperation.LogSubmissions.Item(submission.token(), verified));
             } else {
-                report(submission.token(), submission.transaction(), verdict);
+                decided(submission.token(), submission.transaction(), verdict);
             }
         }
         checked.forEachRemaining(this::reportForged);
@@ -123,14 +180,22 @@ final class TransactionHandler {
 
     private void reportForged(Event.Submitted submission) {
         components.submissionRate.forged(submission.transaction());
-        report(submission.token(), submission.transaction(), new Verdict.Rejected(Fault.TRANSACTION_FORGED));
+        decided(submission.token(), submission.transaction(), new Verdict.Rejected(Fault.TRANSACTION_FORGED));
     }
 
     private void log(List<PendingOperation.LogSubmissions.Item> items) {
         if (!items.isEmpty()) {
             List<StoredEntry> entries = new ArrayList<>();
-            items.forEach(item -> entries.add(
-                    new StoredEntry.OwnTransaction(item.transaction().transaction())));
+            boolean isRevived = false;
+            for (PendingOperation.LogSubmissions.Item item : items) {
+                Transaction transaction = item.transaction().transaction();
+                entries.add(new StoredEntry.OwnTransaction(transaction));
+                isRevived |= components.own.revive(transaction.id());
+            }
+            if (isRevived || isSaveOwed) {
+                isSaveOwed = false;
+                entries.add(new StoredEntry.Dropped(components.own.saveDropped()));
+            }
             components.pendingOperations.expect(
                     components.out.persist(entries), new PendingOperation.LogSubmissions(items));
         }
@@ -144,10 +209,17 @@ final class TransactionHandler {
         List<Transaction> accepted = new ArrayList<>();
         for (PendingOperation.LogSubmissions.Item item : operation.items()) {
             Transaction transaction = item.transaction().transaction();
-            Verdict verdict = components.mempool.add(item.transaction(), components.chain.state(), next());
-            report(item.submission(), transaction, verdict);
-            if (verdict.isAccepted()) {
+            Verdict verdict = components.mempool.submit(item.transaction(), components.chain.state(), next());
+            decided(item.submission(), transaction, verdict);
+            Optional<Fault> fault = verdict.refusal();
+            if (fault.isEmpty()) {
+                components.own.revive(transaction.id());
                 components.own.add(transaction);
+            } else if (fault.get() != Fault.NONCE_USED
+                    && components.own.waiting(transaction.id()).isEmpty()) {
+                components.own.exclude(transaction, fault.get());
+            }
+            if (verdict.isAccepted()) {
                 accepted.add(transaction);
             }
         }
@@ -156,11 +228,16 @@ final class TransactionHandler {
 
     void writeFailed(PendingOperation.LogSubmissions operation, String reason) {
         for (PendingOperation.LogSubmissions.Item item : operation.items()) {
-            report(
+            decided(
                     item.submission(),
                     item.transaction().transaction(),
                     new Verdict.Waiting(Obstacle.STORAGE_FAILED, reason));
         }
+    }
+
+    private void decided(Token submission, Transaction transaction, Verdict verdict) {
+        undecided--;
+        report(submission, transaction, verdict);
     }
 
     private void report(Token submission, Transaction transaction, Verdict verdict) {
@@ -173,12 +250,13 @@ final class TransactionHandler {
     Optional<Fault> heard(LinkId from, List<Transaction> received) {
         List<Transaction> unchecked = components.gossip.filterNew(from, received);
         List<Transaction> worthChecking = new ArrayList<>();
+        Origin origin = Origin.of(node(from));
         for (Transaction transaction : unchecked) {
             if (components.mempool.contains(transaction.id())) {
                 components.gossip.markKnown(transaction.id());
                 continue;
             }
-            Verdict verdict = components.mempool.admissible(transaction, components.chain.state(), next());
+            Verdict verdict = components.mempool.admissible(transaction, origin, components.chain.state(), next());
             if (verdict.isAccepted() && unverified + worthChecking.size() < unverifiedMax()) {
                 worthChecking.add(transaction);
                 continue;
@@ -213,23 +291,23 @@ final class TransactionHandler {
     Optional<Fault> checked(PendingOperation.CheckGossip operation, TransactionsChecked outcome, long nowMillis) {
         unverified -= operation.transactions().size();
         List<Transaction> accepted = new ArrayList<>();
+        Origin origin =
+                operation.isOurs() ? Origin.LOCAL : Origin.of(operation.from().flatMap(this::node));
         for (VerifiedTransaction verified : outcome.verified()) {
             Transaction transaction = verified.transaction();
             components.chain.remember(verified);
-            Verdict verdict = components.mempool.add(verified, components.chain.state(), next());
+            Verdict verdict = components.mempool.add(verified, origin, components.chain.state(), next());
             if (verdict.isAccepted()) {
                 accepted.add(transaction);
                 if (operation.isOurs()) {
                     components.own.add(transaction);
                 }
-                components.out.report(new Fact.TransactionAccepted(
-                        transaction.id(),
-                        components.mempool.size(),
-                        operation.from().flatMap(this::node)));
+                components.out.report(
+                        new Fact.TransactionAccepted(transaction.id(), components.mempool.size(), origin.link()));
             } else {
                 components.gossip.forget(transaction);
                 if (operation.isOurs()) {
-                    components.own.notRestored(transaction, verdict, components.chain.state(), next());
+                    components.own.addOutsideMempool(transaction, components.chain);
                 }
             }
         }
@@ -256,17 +334,54 @@ final class TransactionHandler {
 
     // ------------------------------------------------------------------ timers
 
+    /** Also called after every step, when the mempool and the chain agree again. */
     void wake(long nowMillis) {
-        if (nowMillis < nextReminderMillis) {
-            return;
+        OwnTransactions own = components.own;
+        boolean isReminderDue = nowMillis >= nextReminderMillis;
+        boolean isChanged = own.isSearching() || own.isReviewDue() || isReminderDue;
+        if (components.isStorageBroken) {
+            isSaveOwed = true;
+            own.saveFailed();
         }
-        nextReminderMillis = nowMillis + REMIND_MILLIS;
-        components.own.readmitAll(components.mempool, components.chain.state(), next(), components.out);
-        components.gossip.announceAgain(
-                components.own.nextToAnnounce(Gossip.ANNOUNCED_MAX, components.mempool), components.out);
+        if (own.isSearching()) {
+            own.search(components.chain);
+        }
+        if (own.isReviewDue() || isReminderDue) {
+            components.gossip.announceAgain(
+                    own.review(components.chain, components.mempool, nowMillis, components.out), components.out);
+        }
+        for (Transaction removed : components.mempool.takeRemoved()) {
+            own.removed(removed, components.chain, components.mempool, nowMillis, components.out);
+            if (!components.mempool.contains(removed.id())) {
+                components.gossip.forgetRemoved(removed.id());
+            }
+        }
+        Checkpoint checkpoint = components.finality.persisted().last();
+        if (isChanged || !checkpoint.equals(lastFinal)) {
+            lastFinal = checkpoint;
+            own.settle(Settlement.height(components), Settlement.forgottenHeight(components), components.out);
+        }
+        if (isSaveDue() && nowMillis >= nextSaveMillis) {
+            nextSaveMillis = nowMillis + SAVE_DROPPED_MILLIS;
+            components.pendingOperations.expect(
+                    components.out.persist(List.of(new StoredEntry.Dropped(own.saveDropped()))),
+                    new PendingOperation.Housekeeping());
+        }
+        if (isReminderDue) {
+            nextReminderMillis = nowMillis + REMIND_MILLIS;
+            components.gossip.announceAgain(
+                    own.nextToAnnounce(Gossip.ANNOUNCED_MAX, components.mempool), components.out);
+        }
+    }
+
+    private boolean isSaveDue() {
+        return components.own.isDroppedUnsaved() && !components.isStorageBroken;
     }
 
     long nextDeadlineMillis() {
-        return nextReminderMillis;
+        if (components.own.isSearching() || components.own.isReviewDue()) {
+            return 0;
+        }
+        return isSaveDue() ? Math.min(nextSaveMillis, nextReminderMillis) : nextReminderMillis;
     }
 }

@@ -125,7 +125,8 @@ public final class WaitTargetOption {
             if (missing.isPresent() && waitTarget instanceof WaitTarget.Final) {
                 checkFinality(id, found.get(), finality(peer));
             }
-            return missing;
+            return missing.map(state ->
+                    state + delay(found.get()).map(delay -> "; " + delay).orElse(""));
         }
 
         private void checkFinality(String id, JsonNode transaction, JsonNode finality) {
@@ -153,6 +154,15 @@ public final class WaitTargetOption {
                                     + transaction.path("reason").asText())
                     .because(transaction.path("fault").asText("dropped"));
         }
+    }
+
+    /** What keeps a pending transaction out of the next block, with the remedy for a missing nonce. */
+    public static Optional<String> delay(JsonNode transaction) {
+        String remedy = transaction.has("missingNonce")
+                ? "; the next transaction of that wallet takes this nonce, or fill it with: kindling wallet cancel WALLET"
+                        + " --nonce " + transaction.path("missingNonce").asLong()
+                : "";
+        return transaction.has("delay") ? Optional.of(transaction.path("delay").asText() + remedy) : Optional.empty();
     }
 
     /** Whether the API reports the transaction as dropped: not in a block, and no longer waiting for one. */

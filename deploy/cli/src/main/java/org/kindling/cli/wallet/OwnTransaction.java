@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
+import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -31,7 +32,14 @@ public final class OwnTransaction {
     private final long nonce;
     private final Height expiry;
 
+    private final long feeMin;
+
     private OwnTransaction(JsonNode rules, KeyPair key, long nonce, Height expiry) {
+        this(rules, key, nonce, expiry, 0);
+    }
+
+    private OwnTransaction(JsonNode rules, KeyPair key, long nonce, Height expiry, long feeMin) {
+        this.feeMin = feeMin;
         this.rules = rules;
         this.key = key;
         this.nonce = nonce;
@@ -81,6 +89,14 @@ public final class OwnTransaction {
         return new OwnTransaction(rules, key, other, expiry);
     }
 
+    /** The same transaction, so that it replaces a waiting one with its nonce: by its expiry without fees, else by its fee. */
+    OwnTransaction replacing(long rivalFee, long rivalExpiry) {
+        return rivalFee == 0 && rules.path("feePerKibMin").asLong() == 0
+                ? new OwnTransaction(rules, key, nonce, Height.of(Math.max(0, rivalExpiry - 1)))
+                : new OwnTransaction(
+                        rules, key, nonce, expiry, Limits.standard().mempool().replacementFee(rivalFee));
+    }
+
     /** The next free nonce after this transaction, where {@code next} is the next free one of the wallet. */
     OwnTransaction follower(OwnTransaction next) {
         return withNonce(Math.max(nonce + 1, next.nonce));
@@ -97,7 +113,7 @@ public final class OwnTransaction {
         }
         long feePerKib = rules.path("feePerKibMin").asLong();
         long kibs = (signWithFee(feePerKib, payload).sizeBytes() + KIB - 1) / KIB;
-        long fee = feePerKib * kibs;
+        long fee = Math.max(feeMin, feePerKib * kibs);
         if (fee > feeMax) {
             throw new CommandFailed(
                     ExitCode.REFUSED,

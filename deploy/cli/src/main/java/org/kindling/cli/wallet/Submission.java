@@ -118,6 +118,7 @@ final class Submission {
         ObjectNode shape = result.shape();
         String id = shape.path("id").asText();
         printer.message("logged by the peer: " + id);
+        warnOfGap(id, shape, printer);
         try {
             waiting.untilReported(id, peer, printer).ifPresent(standing -> shape.set("transaction", standing));
             if (shape.has("reference")) {
@@ -135,6 +136,20 @@ final class Submission {
                             + "; do not pay again; add the reference with: " + retry.apply(id),
                     failure);
         });
+    }
+
+    /** Never fails, because the transaction is submitted. */
+    private void warnOfGap(String id, ObjectNode shape, Printer printer) {
+        try {
+            peer.ask(client -> client.find("/v1/txs/" + id))
+                    .filter(standing -> standing.has("missingNonce"))
+                    .ifPresent(standing -> {
+                        shape.set("missingNonce", standing.path("missingNonce"));
+                        WaitTargetOption.delay(standing).ifPresent(delay -> printer.message("warning: " + delay));
+                    });
+        } catch (CommandFailed e) {
+            printer.message("warning: its status is not known: " + e.getMessage());
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.StatusText;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -38,10 +39,7 @@ public final class TxCommand implements Runnable {
 
     @Override
     public void run() {
-        if (!id.matches("[0-9a-fA-F]{64}")) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + id + "' is not a transaction id (64 hex digits)");
-        }
-        String transactionId = id.toLowerCase(Locale.ROOT);
+        String transactionId = id(id).hex();
         waiting.requireReachable(peer);
         requireNoBlock(transactionId);
         JsonNode transaction = waiting.until(transactionId, peer, printer)
@@ -51,6 +49,13 @@ public final class TxCommand implements Runnable {
             return;
         }
         print(transaction, printer);
+    }
+
+    static Hash id(String text) {
+        if (!text.matches("[0-9a-fA-F]{64}")) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' is not a transaction id (64 hex digits)");
+        }
+        return Hash.fromHex(text.toLowerCase(Locale.ROOT));
     }
 
     /** Rationale: the history of a wallet lists block ids beside transaction ids, because rewards belong to a block. */
@@ -68,6 +73,7 @@ public final class TxCommand implements Runnable {
             return;
         }
         printer.line("  status   " + StatusText.ofTransaction(transaction));
+        WaitTargetOption.delay(transaction).ifPresent(delay -> printer.line("  delay    " + delay));
         printer.line("  sender   " + transaction.path("sender").asText());
         printer.line("  nonce    " + transaction.path("nonce").asLong());
         printer.line("  fee      " + transaction.path("fee").asLong());

@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
             WalletRestoreCommand.class,
             WalletPassphraseCommand.class,
             WalletSendCommand.class,
+            WalletCancelCommand.class,
             WalletSignCommand.class,
             WalletSubmitCommand.class,
             WalletJoinCommand.class,

@@ -1,8 +1,10 @@
 package org.kindling.cli.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
@@ -11,6 +13,7 @@ import org.kindling.cli.option.Count;
 import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -82,8 +85,7 @@ final class WalletSendCommand implements Runnable {
         content.readFile(reference.text());
         KeyPair key = passphrase.readAny(wallet);
         submission.prepare(printer);
-        Submission.Result result =
-                WalletFile.exclusively(NodeKey.file(wallet), () -> submission.submit(client -> sign(client, key)));
+        Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
         submission.finish(
                 result,
                 printer,
@@ -91,7 +93,26 @@ final class WalletSendCommand implements Runnable {
                         "kindling wallet send " + ShellWord.of(wallet) + " --payment " + payment + " --reference TEXT");
     }
 
-    private SignedPayload sign(ApiClient client, KeyPair key) throws IOException {
+    /** With {@code --nonce}, signs again to replace a waiting transaction that pays no fee. */
+    private Submission.Result submit(KeyPair key) {
+        try {
+            return submission.submit(client -> sign(client, key, UnaryOperator.identity()));
+        } catch (CommandFailed e) {
+            JsonNode problem =
+                    e.getCause() instanceof ApiException refused ? refused.problem() : MissingNode.getInstance();
+            if (nonce == null || problem.path("rivalFee").asLong(-1) != 0) {
+                throw e;
+            }
+            long rivalExpiry = problem.path("rivalExpiry").asLong();
+            Submission.Result result =
+                    submission.submit(client -> sign(client, key, own -> own.replacing(0, rivalExpiry)));
+            result.shape().set("replaces", problem.path("rival"));
+            printer.message("it replaces transaction " + problem.path("rival").asText());
+            return result;
+        }
+    }
+
+    private SignedPayload sign(ApiClient client, KeyPair key, UnaryOperator<OwnTransaction> change) throws IOException {
         String prefix = client.read("/v1/network").path("addressPrefix").asText();
         Payload payload = content.payload(prefix, reference.text());
         if (content.earlierPayment().isPresent()) {
@@ -102,7 +123,8 @@ final class WalletSendCommand implements Runnable {
         }
         OwnTransaction next = price.next(client, key);
         OwnTransaction numbered = nonce == null ? next : next.withNonce(nonce);
-        return SignedPayload.of(payload, reference.text(), numbered, numbered.follower(next), this::signWithFee);
+        return SignedPayload.of(
+                payload, reference.text(), change.apply(numbered), numbered.follower(next), this::signWithFee);
     }
 
     private Transaction signWithFee(OwnTransaction transaction, Payload payload) {

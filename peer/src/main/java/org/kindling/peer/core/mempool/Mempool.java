@@ -6,9 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.boundary.Verdict;
@@ -27,15 +30,19 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MembershipRules;
 
 /**
  * Transactions waiting to be included, bounded by bytes, by number and per sender.
  *
  * <p>There is at most one transaction per sender and nonce. Rationale: only one can ever be included. A replacement
- * must pay a noticeably higher fee, or replacing would be a free way to make all peers relay.
+ * must pay a noticeably higher fee, or replacing would be a free way to make all peers relay. If neither pays a fee,
+ * the one that expires earlier wins, a limited number of times. Rationale: all peers then choose the same, and a later
+ * transaction that has the same nonce by mistake replaces nothing.
  *
- * <p>When the pool is full, the transaction with the lowest fee rate is evicted, together with those of the same sender
- * that depend on it. When a sender has too many, the one with the last nonce is. Rationale: what cannot be included
+ * <p>When the pool is full, transactions behind a missing nonce are evicted, then those without a fee from the largest
+ * {@link Shares}, then the one with the lowest fee rate, each with those of the same sender that depend on it. Decisions
+ * of administrators that can take effect go before all others. When a sender has too many, the one with the last nonce is. Rationale: what cannot be included
  * next must not displace what can.
  *
  * <p>All waiting transactions of one sender together must be covered by its balance. Rationale: the same units must not
@@ -46,13 +53,36 @@ public final class Mempool {
     /** Clients may submit one half of what a sender may have here. */
     private static final int SUBMITTED_SHARE = 2;
 
+    /** Upper bounds for transactions behind a missing nonce, which gossip also causes by delivering out of order. */
+    private static final int GAPPED_MAX = 2_048;
+
+    private static final int GAPPED_BYTES_MAX = 2 << 20;
+
+    /** Replacements without a fee for one nonce. */
+    private static final int REPLACEMENTS_MAX = 16;
+
+    private static final int DECISIONS_MAX = 1_024;
+    /** With more waiting decisions, only those that can take effect after them are accepted. */
+    private static final int RIVAL_DECISIONS_MAX = 256;
+
     private final TransactionRules rules;
     private final PayloadRules payloads;
     private final Limits.Mempool limits;
+    private final boolean areSendersMembers;
     private final Map<Hash, WaitingTransaction> byId = new LinkedHashMap<>();
     private final Map<Long, Transaction> byShortId = new LinkedHashMap<>();
     private final Map<Address, SenderQueue> bySender = new LinkedHashMap<>();
     private final TreeMap<MempoolPage.Position, WaitingTransaction> byFee = new TreeMap<>();
+    /** In the order of their arrival. */
+    private final NavigableMap<Long, WaitingTransaction> conditional = new TreeMap<>();
+
+    private final NavigableMap<Long, WaitingTransaction> decisions = new TreeMap<>();
+    /** Behind a missing nonce. */
+    private Shares gapped = new Shares(true);
+    /** The others, if they pay no fee. */
+    private Shares free;
+
+    private final List<Transaction> removed = new ArrayList<>();
     private long bytes;
     private long arrivals;
     private long changes;
@@ -62,93 +92,194 @@ public final class Mempool {
         this.payloads = new PayloadRules(spec);
         this.rules = new TransactionRules(spec);
         this.limits = limits;
+        this.areSendersMembers = spec.membership().access() == MembershipRules.Access.COMMUNITY;
+        this.free = new Shares(!areSendersMembers);
     }
 
     // ------------------------------------------------------------------ admission
 
     /**
-     * Whether a transaction would be accepted, apart from its signature; a cheap test before the signature check.
+     * Whether a transaction would be accepted, apart from its signature; a cheap test before the signature check. A
+     * missing nonce does not count here, because its transaction may be in the same check.
      *
      * @param state after the best chain
      * @param next height of the next block
      */
-    public Verdict admissible(Transaction transaction, StateTrie state, Height next) {
+    public Verdict admissible(Transaction transaction, Origin origin, StateTrie state, Height next) {
         if (byId.containsKey(transaction.id())) {
             return Verdict.ALREADY_KNOWN;
         }
-        Optional<Fault> fault = fault(transaction, state, next);
+        WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, origin);
+        return verdict(fault(entry, state.account(entry.sender()), state, next)
+                .or(() -> fits(entry, evictionsFor(entry, state, next))
+                        ? Optional.empty()
+                        : Optional.of(Fault.MEMPOOL_FULL)));
+    }
+
+    private static Verdict verdict(Optional<Fault> fault) {
         return fault.isPresent() ? new Verdict.Rejected(fault.get()) : Verdict.ACCEPTED;
     }
 
     /**
-     * Whether a client may submit this transaction here: as {@link #admissible}, but with half as many of one sender.
+     * Whether a client may submit this transaction here: as {@link #admissible}, but with half of the limits for one
+     * sender and behind missing nonces, and no decision that a waiting one makes void.
      *
      * <p>Rationale: peers that have not applied the newest block yet still count the transactions in it. If they
      * refused what this peer has accepted, everything behind it would wait until it is announced again.
      */
     public Verdict submittable(Transaction transaction, StateTrie state, Height next) {
-        Verdict verdict = admissible(transaction, state, next);
+        Verdict verdict = admissible(transaction, Origin.LOCAL, state, next);
+        WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, Origin.LOCAL);
+        if (verdict.refusal().equals(Optional.of(Fault.MEMBER_CHANGED_SINCE))) {
+            return verdict(outlookBefore(entry, state, next).fault(entry));
+        }
         if (!verdict.isAccepted()) {
             return verdict;
         }
-        WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE);
-        Optional<Fault> fault = senderFault(entry, state.account(entry.sender()), SUBMITTED_SHARE);
-        return fault.isPresent() ? new Verdict.Rejected(fault.get()) : verdict;
+        Account account = state.account(entry.sender());
+        return verdict(senderFault(entry, account, SUBMITTED_SHARE).or(() -> clientFault(entry, account, state, next)));
+    }
+
+    private Optional<Fault> clientFault(WaitingTransaction entry, Account account, StateTrie state, Height next) {
+        Optional<Fault> fault = entry.decision()
+                .flatMap(any -> outlookBefore(entry, state, next).fault(entry));
+        if (fault.isPresent()) {
+            return fault;
+        }
+        Optional<WaitingTransaction> rival = rival(entry.sender(), entry.nonce());
+        if (rival.isPresent()) {
+            return replacementFault(entry, rival.get(), SUBMITTED_SHARE);
+        }
+        boolean isCrowded = isGapped(entry, account)
+                && (gapped.sizeOf(Origin.LOCAL) >= GAPPED_MAX / SUBMITTED_SHARE
+                        || gapped.bytesOf(Origin.LOCAL) + entry.sizeBytes() > GAPPED_BYTES_MAX / SUBMITTED_SHARE);
+        return isCrowded ? Optional.of(Fault.NONCE_GAP) : Optional.empty();
     }
 
     /** Adds a transaction and evicts others if needed, or returns the reason of the refusal. */
-    public Verdict add(VerifiedTransaction verified, StateTrie state, Height next) {
-        return add(verified.transaction(), state, next);
+    public Verdict add(VerifiedTransaction verified, Origin origin, StateTrie state, Height next) {
+        return add(verified.transaction(), origin, /* isNew= */ false, state, next);
     }
 
-    private Verdict add(Transaction transaction, StateTrie state, Height next) {
-        Verdict verdict = admissible(transaction, state, next);
-        if (!verdict.isAccepted()) {
-            return verdict;
+    /** As {@link #add} for a transaction of a client, which may conflict with one that was submitted with it. */
+    public Verdict submit(VerifiedTransaction verified, StateTrie state, Height next) {
+        return add(verified.transaction(), Origin.LOCAL, /* isNew= */ true, state, next);
+    }
+
+    private Verdict add(Transaction transaction, Origin origin, boolean isNew, StateTrie state, Height next) {
+        if (byId.containsKey(transaction.id())) {
+            return Verdict.ALREADY_KNOWN;
         }
-        WaitingTransaction entry = WaitingTransaction.of(transaction, ++arrivals);
+        WaitingTransaction entry = WaitingTransaction.of(transaction, ++arrivals, origin);
+        Account account = state.account(entry.sender());
+        Optional<Fault> fault = fault(entry, account, state, next)
+                .or(() -> isNew ? clientFault(entry, account, state, next) : Optional.empty());
+        if (fault.isPresent()) {
+            return verdict(fault);
+        }
+        follow(entry.sender(), account);
+        boolean isGapped = isGapped(entry, account);
+        Evictions evictions = isGapped ? evictionsBehindGap(entry) : evictionsFor(entry, state, next);
+        if (isGapped && !fitsBehindGap(entry, evictions)) {
+            return new Verdict.Rejected(Fault.NONCE_GAP);
+        }
+        if (!fits(entry, evictions)) {
+            return new Verdict.Rejected(Fault.MEMPOOL_FULL);
+        }
         Optional<WaitingTransaction> rival = rival(entry.sender(), entry.nonce());
-        rival.ifPresent(this::remove);
-        if (queue(entry.sender()).size() >= limits.perSenderMax()) {
-            remove(queue(entry.sender()).last());
+        rival.ifPresent(this::evict);
+        evictions.all.values().forEach(this::evict);
+        SenderQueue queue = bySender.get(entry.sender());
+        if (queue != null && queue.size() >= limits.perSenderMax()) {
+            evict(queue.last());
         }
-        evictionsFor(entry).forEach(this::remove);
-        insert(entry);
-        return verdict;
+        insert(rival.map(entry::replacing).orElse(entry), account);
+        if (!evictions.all.isEmpty()) {
+            trimGapped();
+        }
+        return Verdict.ACCEPTED;
     }
 
-    private Optional<Fault> fault(Transaction transaction, StateTrie state, Height next) {
-        Optional<Fault> fault = rules.fault(transaction);
+    private Optional<Fault> fault(WaitingTransaction entry, Account account, StateTrie state, Height next) {
+        Optional<Fault> fault = rules.fault(entry.transaction());
         if (fault.isPresent()) {
             return fault;
         }
-        long expiry = transaction.body().expiry().value();
-        if (expiry < next.value()) {
-            return Optional.of(Fault.TRANSACTION_EXPIRED);
-        }
-        if (expiry - next.value() > limits.expiryAheadMax()) {
-            return Optional.of(Fault.TRANSACTION_EXPIRES_TOO_LATE);
-        }
-        fault = payloads.fault(state::account, transaction, next);
-        if (fault.isPresent()) {
-            return fault;
-        }
-        WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE);
-        fault = accountFault(entry, state.account(entry.sender()));
-        return fault.isPresent() ? fault : roomFault(entry);
-    }
-
-    private Optional<Fault> accountFault(WaitingTransaction entry, Account account) {
         if (entry.nonce() < account.nonce()) {
             return Optional.of(Fault.NONCE_USED);
         }
-        Optional<Fault> fault = senderFault(entry, account, 1);
+        if (entry.expiry() < next.value()) {
+            return Optional.of(Fault.TRANSACTION_EXPIRED);
+        }
+        if (entry.expiry() - next.value() > limits.expiryAheadMax()) {
+            return Optional.of(Fault.TRANSACTION_EXPIRES_TOO_LATE);
+        }
+        fault = entry.decision().isPresent()
+                ? decisionFault(entry, state, next)
+                : payloads.fault(state::account, entry.transaction(), next);
+        return fault.isPresent() ? fault : accountFault(entry, account);
+    }
+
+    /**
+     * A decision may wait if it is valid now or after the waiting ones. Rationale: of two that exclude each other, a
+     * block may include either.
+     */
+    private Optional<Fault> decisionFault(WaitingTransaction entry, StateTrie state, Height next) {
+        boolean canFollow = outlookBefore(entry, state, next).fault(entry).isEmpty();
+        Optional<Fault> fault =
+                canFollow ? Optional.empty() : payloads.fault(state::account, entry.transaction(), next);
+        boolean isEffective = canFollow && !isGapped(entry, state.account(entry.sender()));
+        boolean hasRoom = decisions.size() < (isEffective ? DECISIONS_MAX : RIVAL_DECISIONS_MAX);
+        return fault.isPresent() || hasRoom ? fault : Optional.of(Fault.MEMPOOL_FULL);
+    }
+
+    /** Whether this is a decision of administrators that can take effect after the waiting ones. */
+    public boolean isUrgent(Transaction transaction, StateTrie state, Height next) {
+        WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, Origin.LOCAL);
+        return entry.decision().isPresent()
+                && !isGapped(entry, state.account(entry.sender()))
+                && outlookBefore(entry, state, next).fault(entry).isEmpty();
+    }
+
+    private Outlook outlookBefore(WaitingTransaction entry, StateTrie state, Height next) {
+        return outlook(other -> !other.sender().equals(entry.sender()) || other.nonce() < entry.nonce(), state, next);
+    }
+
+    private Outlook outlook(Predicate<WaitingTransaction> counts, StateTrie state, Height next) {
+        return new Outlook(
+                new StakesInBlock(payloads, state, next, Integer.MAX_VALUE),
+                decisions.values().stream()
+                        .filter(waiting -> waiting.nonce() < queue(waiting).missing())
+                        .filter(counts)
+                        .toList());
+    }
+
+    private List<WaitingTransaction> effectiveDecisions(StateTrie state, Height next) {
+        return decisions.isEmpty()
+                ? List.of()
+                : outlook(any -> true, state, next).effective();
+    }
+
+    /** The decisions that can take effect, each after the earlier transactions of its sender. */
+    private List<WaitingTransaction> urgent(StateTrie state, Height next) {
+        List<WaitingTransaction> urgent = new ArrayList<>();
+        Map<Address, Long> reached = new LinkedHashMap<>();
+        for (WaitingTransaction decision : effectiveDecisions(state, next)) {
+            urgent.addAll(queue(decision).between(reached.getOrDefault(decision.sender(), -1L), decision.nonce() + 1));
+            reached.put(decision.sender(), decision.nonce());
+        }
+        return urgent;
+    }
+
+    private boolean isGapped(WaitingTransaction entry, Account account) {
+        return entry.nonce() > nextNonce(entry.sender(), account);
+    }
+
+    private Optional<Fault> accountFault(WaitingTransaction entry, Account account) {
+        Optional<Fault> fault = senderFault(entry, account, 1)
+                .or(() -> rival(entry.sender(), entry.nonce()).flatMap(rival -> replacementFault(entry, rival, 1)));
         if (fault.isPresent()) {
             return fault;
-        }
-        Optional<WaitingTransaction> rival = rival(entry.sender(), entry.nonce());
-        if (rival.isPresent() && !outbids(entry, rival.get())) {
-            return Optional.of(Fault.CONFLICTING_TRANSACTION);
         }
         SenderQueue queue = bySender.get(entry.sender());
         long costOfOthers = queue == null ? 0 : queue.costBesides(entry.nonce());
@@ -168,50 +299,120 @@ public final class Mempool {
         return isCrowded ? Optional.of(Fault.TOO_MANY_PENDING) : Optional.empty();
     }
 
-    private Optional<Fault> roomFault(WaitingTransaction entry) {
-        List<WaitingTransaction> evicted = evictionsFor(entry);
-        return fits(entry, evicted) ? Optional.empty() : Optional.of(Fault.MEMPOOL_FULL);
+    private Optional<Fault> replacementFault(WaitingTransaction entry, WaitingTransaction rival, int share) {
+        if (!replaces(entry.transaction(), rival.transaction())) {
+            return Optional.of(Fault.CONFLICTING_TRANSACTION);
+        }
+        boolean isTooOften = entry.fee().isZero() && rival.replacements() >= REPLACEMENTS_MAX / share;
+        return isTooOften ? Optional.of(Fault.REPLACED_TOO_OFTEN) : Optional.empty();
     }
 
-    private boolean outbids(WaitingTransaction entry, WaitingTransaction rival) {
-        long feeMin = rival.fee().units() / 100 * (100 + limits.replacementPercent())
-                + rival.fee().units() % 100 * (100 + limits.replacementPercent()) / 100;
-        return entry.fee().units() > rival.fee().units() && entry.fee().units() >= feeMin;
+    private boolean replaces(Transaction transaction, Transaction rival) {
+        long fee = transaction.body().fee().units();
+        return fee == 0 && rival.body().fee().isZero()
+                ? rival.body().expiry().isAbove(transaction.body().expiry())
+                : fee >= limits.replacementFee(rival.body().fee().units());
+    }
+
+    /** Whether a waiting transaction with the same nonce takes precedence over this one. */
+    public boolean isReplaced(Transaction transaction) {
+        return rival(transaction.sender(), transaction.body().nonce())
+                .filter(rival -> replaces(rival.transaction(), transaction))
+                .isPresent();
+    }
+
+    // ------------------------------------------------------------------ room
+
+    /** Transactions that would make room for a new one. */
+    private static final class Evictions {
+        private final Map<Hash, WaitingTransaction> all = new LinkedHashMap<>();
+        private long bytes;
+
+        void add(WaitingTransaction waiting) {
+            if (all.putIfAbsent(waiting.id(), waiting) == null) {
+                bytes += waiting.sizeBytes();
+            }
+        }
+    }
+
+    /** Transactions of other senders to evict so that this one fits; too few if that is not possible. */
+    private Evictions evictionsFor(WaitingTransaction entry, StateTrie state, Height next) {
+        Evictions evictions = new Evictions();
+        if (fits(entry, evictions)) {
+            return evictions;
+        }
+        Set<Hash> kept = new LinkedHashSet<>();
+        urgent(state, next).forEach(waiting -> kept.add(waiting.id()));
+        Predicate<WaitingTransaction> isEnough = victim -> {
+            if (!fits(entry, evictions) && !victim.sender().equals(entry.sender()) && !kept.contains(victim.id())) {
+                queue(victim).from(victim).forEach(evictions::add);
+            }
+            return fits(entry, evictions);
+        };
+        gapped.offerAll(isEnough);
+        boolean isUrgent = isUrgent(entry.transaction(), state, next);
+        if (entry.feeRate() == 0 && !isUrgent) {
+            free.offerLarger(entry, isEnough);
+            return evictions;
+        }
+        free.offerAll(isEnough);
+        for (WaitingTransaction cheapest : byFee.descendingMap().values()) {
+            if (cheapest.feeRate() >= entry.feeRate() && !isUrgent || isEnough.test(cheapest)) {
+                break;
+            }
+        }
+        return evictions;
+    }
+
+    /** The same for a transaction behind a missing nonce, which only evicts others of that kind. */
+    private Evictions evictionsBehindGap(WaitingTransaction entry) {
+        Evictions evictions = new Evictions();
+        BooleanSupplier fits = () -> fitsBehindGap(entry, evictions) && fits(entry, evictions);
+        if (!fits.getAsBoolean()) {
+            gapped.offerLarger(entry, victim -> {
+                if (!victim.sender().equals(entry.sender())) {
+                    evictions.add(victim);
+                }
+                return fits.getAsBoolean();
+            });
+        }
+        return evictions;
+    }
+
+    private boolean fits(WaitingTransaction entry, Evictions evictions) {
+        return fits(entry, evictions, limits.transactionsMax() - byId.size(), limits.bytesMax() - bytes);
+    }
+
+    private boolean fitsBehindGap(WaitingTransaction entry, Evictions evictions) {
+        return fits(entry, evictions, GAPPED_MAX - gapped.size(), GAPPED_BYTES_MAX - gapped.bytes());
+    }
+
+    private boolean fits(WaitingTransaction entry, Evictions evictions, int placesLeft, long bytesLeft) {
+        int places = placesLeft + evictions.all.size();
+        long room = bytesLeft + evictions.bytes;
+        return places > 0 && entry.sizeBytes() <= room
+                || rival(entry.sender(), entry.nonce())
+                        .filter(rival -> entry.sizeBytes() <= room + rival.sizeBytes())
+                        .isPresent();
+    }
+
+    /** Restores the bounds after transactions have lost their predecessors. */
+    private void trimGapped() {
+        while (gapped.size() > GAPPED_MAX || gapped.bytes() > GAPPED_BYTES_MAX) {
+            gapped.offerAll(victim -> {
+                evict(victim);
+                return true;
+            });
+        }
     }
 
     /**
-     * Transactions to evict so that this one fits, cheapest first and each with a lower fee rate; too few if that is
-     * not possible.
+     * The size that the pool must be allowed to have for this transaction of a client to be within a fair share; none
+     * suffices for one that pays a fee.
      */
-    private List<WaitingTransaction> evictionsFor(WaitingTransaction entry) {
-        if (fits(entry, List.of())) {
-            return List.of();
-        }
-        Set<WaitingTransaction> evicted = new LinkedHashSet<>();
-        for (WaitingTransaction cheapest : byFee.descendingMap().values()) {
-            if (fits(entry, evicted) || cheapest.feeRate() >= entry.feeRate()) {
-                break;
-            }
-            if (!cheapest.sender().equals(entry.sender())) {
-                evicted.addAll(queue(cheapest.sender()).from(cheapest));
-            }
-        }
-        return List.copyOf(evicted);
-    }
-
-    private boolean fits(WaitingTransaction entry, Collection<WaitingTransaction> evicted) {
-        if (bytes + entry.sizeBytes() <= limits.bytesMax() && byId.size() < limits.transactionsMax()) {
-            return true;
-        }
-        long bytesEvicted = 0;
-        for (WaitingTransaction other : evicted) {
-            bytesEvicted += other.sizeBytes();
-        }
-        Optional<WaitingTransaction> rival = rival(entry.sender(), entry.nonce());
-        long replaced = rival.map(WaitingTransaction::sizeBytes).orElse(0);
-        int count = byId.size() - evicted.size() - (rival.isPresent() ? 1 : 0);
-        return bytes - bytesEvicted - replaced + entry.sizeBytes() <= limits.bytesMax()
-                && count < limits.transactionsMax();
+    public long roomClaimedBy(Transaction transaction) {
+        WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, Origin.LOCAL);
+        return entry.feeRate() == 0 ? free.roomClaimedBy(entry) : Long.MAX_VALUE;
     }
 
     // ------------------------------------------------------------------ removal
@@ -227,8 +428,13 @@ public final class Mempool {
             return 0;
         }
         if (abandoned.isEmpty()) {
+            conditional.values().stream()
+                    .filter(waiting ->
+                            waiting.nonce() < state.account(waiting.sender()).nonce())
+                    .toList()
+                    .forEach(this::evict);
             included(adopted, state);
-            dropExpired(next);
+            dropVoid(areSendersMembers && changeMembers(adopted), state, next);
             return 0;
         }
         Set<Hash> included = new LinkedHashSet<>();
@@ -239,17 +445,53 @@ public final class Mempool {
         }
         abandoned.forEach(block -> collectAccounts(block, accounts));
         included.forEach(id -> Optional.ofNullable(byId.get(id)).ifPresent(this::remove));
+        accounts.forEach(sender -> follow(sender, state.account(sender)));
         int restored = 0;
         for (Block block : abandoned) {
             for (Transaction transaction : block.transactions()) {
                 boolean isRestored = !included.contains(transaction.id())
-                        && readmit(transaction, state, next).isAccepted();
+                        && readmit(transaction, Origin.UNKNOWN, state, next).isAccepted();
                 restored += isRestored ? 1 : 0;
             }
         }
         accounts.forEach(sender -> removeInvalid(sender, state.account(sender)));
-        dropExpired(next);
+        dropVoid(areSendersMembers, state, next);
         return restored;
+    }
+
+    private static boolean changeMembers(List<Block> blocks) {
+        return blocks.stream()
+                .flatMap(block -> block.transactions().stream())
+                .anyMatch(transaction -> transaction.body().payload() instanceof Payload.ChangeMember);
+    }
+
+    /**
+     * Removes what no block can include, so that its nonce is free again.
+     *
+     * @param isAnyVoid whether a sender may have lost the right to write
+     */
+    private void dropVoid(boolean isAnyVoid, StateTrie state, Height next) {
+        dropExpired(next);
+        Set<Hash> effective = new LinkedHashSet<>();
+        effectiveDecisions(state, next).forEach(waiting -> effective.add(waiting.id()));
+        (isAnyVoid ? byId.values() : conditional.values())
+                .stream()
+                        .filter(waiting -> !effective.contains(waiting.id())
+                                && payloads.fault(state::account, waiting.transaction(), next)
+                                        .isPresent())
+                        .toList()
+                        .forEach(this::evict);
+        trimGapped();
+    }
+
+    /**
+     * Returns and forgets the transactions that were evicted, replaced or void since the last call. Payments whose nonce
+     * a block has used are not among them.
+     */
+    public List<Transaction> takeRemoved() {
+        List<Transaction> taken = List.copyOf(removed);
+        removed.clear();
+        return taken;
     }
 
     /**
@@ -279,22 +521,21 @@ public final class Mempool {
      * <p>Rationale: the income of the sender may have been in an abandoned block, and transactions behind a nonce gap
      * can never be included.
      */
-    public Verdict readmit(Transaction transaction, StateTrie state, Height next) {
-        Verdict verdict = add(transaction, state, next);
-        List<WaitingTransaction> dependants = bySender.getOrDefault(transaction.sender(), new SenderQueue())
-                .after(transaction.body().nonce());
-        Optional<Fault> refusal = verdict.refusal();
-        if (dependants.isEmpty() || refusal.isEmpty()) {
+    public Verdict readmit(Transaction transaction, Origin origin, StateTrie state, Height next) {
+        Verdict verdict = add(transaction, origin, /* isNew= */ false, state, next);
+        if (verdict.refusal().filter(Fault.BALANCE_TOO_LOW::equals).isEmpty()) {
             return verdict;
         }
-        if (refusal.get() == Fault.BALANCE_TOO_LOW) {
-            dependants.forEach(this::remove);
-        } else if (refusal.get() == Fault.TOO_MANY_PENDING) {
-            remove(dependants.get(dependants.size() - 1));
-        } else {
+        SenderQueue queue = queue(transaction.sender());
+        List<WaitingTransaction> dependants = queue.after(transaction.body().nonce());
+        long costOfEarlier = queue.costBesides(transaction.body().nonce())
+                - dependants.stream().mapToLong(later -> later.cost().units()).sum();
+        if (costOfEarlier + transaction.cost().units()
+                > state.account(transaction.sender()).balance().units()) {
             return verdict;
         }
-        return add(transaction, state, next);
+        dependants.forEach(this::evict);
+        return add(transaction, origin, /* isNew= */ false, state, next);
     }
 
     private static void collectAccounts(Block block, Set<Address> accounts) {
@@ -306,8 +547,14 @@ public final class Mempool {
     }
 
     private void removeInvalid(Address sender, Account account) {
-        Optional.ofNullable(bySender.get(sender))
-                .ifPresent(queue -> queue.invalidFor(account).forEach(this::remove));
+        follow(sender, account);
+        for (WaitingTransaction invalid : queue(sender).invalidFor(account)) {
+            if (invalid.nonce() < account.nonce()) {
+                remove(invalid);
+            } else {
+                evict(invalid);
+            }
+        }
     }
 
     private void dropExpired(Height next) {
@@ -317,7 +564,7 @@ public final class Mempool {
         byId.values().stream()
                 .filter(waiting -> waiting.expiry() < next.value())
                 .toList()
-                .forEach(this::remove);
+                .forEach(this::evict);
         earliestExpiry = byId.values().stream()
                 .mapToLong(WaitingTransaction::expiry)
                 .min()
@@ -347,7 +594,14 @@ public final class Mempool {
 
     /** Waiting transactions of this sender, in the order of their nonces. */
     public List<Transaction> of(Address sender) {
-        return bySender.getOrDefault(sender, new SenderQueue()).all();
+        return queue(sender).all();
+    }
+
+    /** The waiting decisions of administrators that can all take effect, in the order in which they do. */
+    public List<Transaction> decisions(StateTrie state, Height next) {
+        return effectiveDecisions(state, next).stream()
+                .map(WaitingTransaction::transaction)
+                .toList();
     }
 
     /** Waiting transactions, highest fee rate first. */
@@ -375,7 +629,7 @@ public final class Mempool {
     /** Whether this one pays a higher fee rate than all waiting ones. */
     public boolean isOutbidBy(Transaction transaction) {
         return !byFee.isEmpty()
-                && WaitingTransaction.of(transaction, 0).feeRate()
+                && WaitingTransaction.of(transaction, 0, Origin.LOCAL).feeRate()
                         > byFee.firstEntry().getValue().feeRate();
     }
 
@@ -389,13 +643,8 @@ public final class Mempool {
     }
 
     /** Sum of the encoded sizes of those that are not behind a missing nonce. */
-    public long readyBytes(StateTrie state) {
-        long ready = 0;
-        for (Map.Entry<Address, SenderQueue> sender : bySender.entrySet()) {
-            ready += sender.getValue()
-                    .bytesWithoutGap(state.account(sender.getKey()).nonce());
-        }
-        return ready;
+    public long readyBytes() {
+        return bytes - gapped.bytes();
     }
 
     /** A counter that changes with every addition and removal. */
@@ -404,7 +653,8 @@ public final class Mempool {
     }
 
     /**
-     * Selects transactions for a block: highest fee rate first, for each sender in order of nonce without a gap.
+     * Selects transactions for a block: decisions of administrators, then highest fee rate first, then those without a
+     * fee in equal shares; for each sender in order of nonce without a gap.
      *
      * @param height of the block
      * @param bytesMax upper bound for the sum of encoded sizes, in addition to {@link Block#BYTES_MAX}
@@ -412,13 +662,28 @@ public final class Mempool {
      */
     public List<Transaction> select(StateTrie state, Height height, int bytesMax, int stakesMax) {
         StakesInBlock stakes = new StakesInBlock(payloads, state, height, stakesMax);
-        return new Selection(state, height, stakes, Math.min(bytesMax, Block.BYTES_MAX)).of(byFee.values());
+        int room = Math.min(bytesMax, Block.BYTES_MAX);
+        Selection selection = new Selection(state, height, stakes, room);
+        selection.prefer(urgent(state, height), Transaction.BYTES_MAX);
+        if (free.size() == 0 || readyBytes() <= room && byId.size() <= Block.TRANSACTIONS_MAX) {
+            return selection.of(byFee.values());
+        }
+        List<WaitingTransaction> order =
+                new ArrayList<>(byFee.headMap(new MempoolPage.Position(0, 0)).values());
+        order.addAll(free.inTurns());
+        return selection.of(order);
     }
 
     // ------------------------------------------------------------------ indexes
 
+    /** Empty if nothing of this sender waits. */
     private SenderQueue queue(Address sender) {
-        return bySender.computeIfAbsent(sender, key -> new SenderQueue());
+        SenderQueue queue = bySender.get(sender);
+        return queue == null ? new SenderQueue(0) : queue;
+    }
+
+    private SenderQueue queue(WaitingTransaction waiting) {
+        return queue(waiting.sender());
     }
 
     private Optional<WaitingTransaction> rival(Address sender, long nonce) {
@@ -426,40 +691,97 @@ public final class Mempool {
         return queue == null ? Optional.empty() : queue.at(nonce);
     }
 
-    private void insert(WaitingTransaction waiting) {
+    private void insert(WaitingTransaction waiting, Account account) {
         byId.put(waiting.id(), waiting);
         byShortId.putIfAbsent(waiting.shortId(), waiting.transaction());
-        queue(waiting.sender()).put(waiting);
+        SenderQueue queue = bySender.computeIfAbsent(waiting.sender(), sender -> new SenderQueue(account.nonce()));
+        long missing = queue.missing();
+        queue.put(waiting);
+        shares(waiting, waiting.nonce() > missing).ifPresent(shares -> shares.add(waiting));
+        gapMoved(queue, missing);
         byFee.put(waiting.position(), waiting);
+        if (waiting.isConditional()) {
+            conditional.put(waiting.position().arrival(), waiting);
+            waiting.decision().ifPresent(any -> decisions.put(waiting.position().arrival(), waiting));
+        }
         bytes += waiting.sizeBytes();
         earliestExpiry = Math.min(earliestExpiry, waiting.expiry());
         changes++;
     }
 
+    private Optional<Shares> shares(WaitingTransaction waiting, boolean isGapped) {
+        if (isGapped) {
+            return Optional.of(gapped);
+        }
+        return waiting.feeRate() == 0 ? Optional.of(free) : Optional.empty();
+    }
+
+    private void follow(Address sender, Account account) {
+        SenderQueue queue = bySender.get(sender);
+        if (queue != null && queue.start() != account.nonce()) {
+            long missing = queue.missing();
+            queue.startAt(account.nonce());
+            gapMoved(queue, missing);
+        }
+    }
+
+    /** Moves the transactions between the earlier and the present first free nonce to their side of the gap. */
+    private void gapMoved(SenderQueue queue, long before) {
+        long now = queue.missing();
+        if (Math.abs(now - before) <= 1) {
+            return;
+        }
+        for (WaitingTransaction waiting : queue.between(Math.min(before, now), Math.max(before, now))) {
+            shares(waiting, now > before).ifPresent(shares -> shares.remove(waiting));
+            shares(waiting, now < before).ifPresent(shares -> shares.add(waiting));
+        }
+    }
+
     /** Fills the pool anew. Rationale: a block usually includes most of what waits, and none of that is read here. */
     private void keepValid(StateTrie state) {
-        List<WaitingTransaction> left = new ArrayList<>();
-        bySender.forEach((sender, queue) -> left.addAll(queue.validFor(state.account(sender))));
+        List<SenderQueue> queues = List.copyOf(bySender.values());
+        List<Address> senders = List.copyOf(bySender.keySet());
         byId.clear();
         byShortId.clear();
         bySender.clear();
         byFee.clear();
+        conditional.clear();
+        decisions.clear();
+        gapped = new Shares(true);
+        free = new Shares(!areSendersMembers);
         bytes = 0;
         earliestExpiry = Long.MAX_VALUE;
         changes++;
-        left.forEach(this::insert);
+        for (int i = 0; i < queues.size(); i++) {
+            Account account = state.account(senders.get(i));
+            List<WaitingTransaction> valid = queues.get(i).validFor(account);
+            valid.forEach(waiting -> insert(waiting, account));
+            queues.get(i).uncovered(account, valid).forEach(waiting -> removed.add(waiting.transaction()));
+        }
+    }
+
+    /** Removes a transaction that is in no block. */
+    private void evict(WaitingTransaction waiting) {
+        remove(waiting);
+        removed.add(waiting.transaction());
     }
 
     private void remove(WaitingTransaction waiting) {
         byId.remove(waiting.id());
-
         byShortId.remove(waiting.shortId(), waiting.transaction());
-        SenderQueue queue = queue(waiting.sender());
+        SenderQueue queue = queue(waiting);
+        long missing = queue.missing();
+        shares(waiting, waiting.nonce() > missing).ifPresent(shares -> shares.remove(waiting));
         queue.remove(waiting);
+        gapMoved(queue, missing);
         if (queue.isEmpty()) {
             bySender.remove(waiting.sender());
         }
         byFee.remove(waiting.position());
+        if (waiting.isConditional()) {
+            conditional.remove(waiting.position().arrival());
+            decisions.remove(waiting.position().arrival());
+        }
         bytes -= waiting.sizeBytes();
         changes++;
     }

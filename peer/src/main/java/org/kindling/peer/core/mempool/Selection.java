@@ -50,6 +50,14 @@ final class Selection {
         this.bytesLeft = bytesMax;
     }
 
+    /** Selects these before all others, even if that exceeds the size of the block up to {@code bytesMax}. */
+    void prefer(List<WaitingTransaction> urgent, int bytesMax) {
+        int extra = Math.max(0, bytesMax - bytesLeft);
+        bytesLeft += extra;
+        urgent.forEach(this::offer);
+        bytesLeft -= extra;
+    }
+
     List<Transaction> of(Collection<WaitingTransaction> bestFirst) {
         Iterator<WaitingTransaction> remaining = bestFirst.iterator();
         WaitingTransaction candidate = next(remaining);
@@ -81,7 +89,8 @@ final class Selection {
             cursor.early.put(waiting.nonce(), waiting);
             return;
         }
-        boolean fits = waiting.sizeBytes() <= bytesLeft
+        boolean fits = chosen.size() < Block.TRANSACTIONS_MAX
+                && waiting.sizeBytes() <= bytesLeft
                 && waiting.cost().units() <= cursor.unitsLeft
                 && waiting.expiry() >= height.value();
         if (!fits || !stakes.take(waiting.transaction())) {

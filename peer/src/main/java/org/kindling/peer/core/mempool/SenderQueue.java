@@ -1,6 +1,7 @@
 package org.kindling.peer.core.mempool;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,6 +14,31 @@ final class SenderQueue {
     /** The sum cannot overflow: each cost is below 2^53 and the queue is short. */
     private long costs;
 
+    /** The next nonce of the account. */
+    private long start;
+    /** The first free nonce from {@link #start} on. */
+    private long missing;
+
+    SenderQueue(long start) {
+        this.start = start;
+        this.missing = start;
+    }
+
+    long start() {
+        return start;
+    }
+
+    /** Follows the account to this nonce. */
+    void startAt(long nonce) {
+        missing = nextNonce(nonce);
+        start = nonce;
+    }
+
+    /** The first free nonce; later transactions are behind a gap. */
+    long missing() {
+        return missing;
+    }
+
     Optional<WaitingTransaction> at(long nonce) {
         return Optional.ofNullable(byNonce.get(nonce));
     }
@@ -20,11 +46,13 @@ final class SenderQueue {
     void put(WaitingTransaction waiting) {
         costs = costBesides(waiting.nonce()) + waiting.cost().units();
         byNonce.put(waiting.nonce(), waiting);
+        missing = firstFree(missing);
     }
 
     void remove(WaitingTransaction waiting) {
         if (byNonce.remove(waiting.nonce(), waiting)) {
             costs -= waiting.cost().units();
+            missing = waiting.nonce() < start ? missing : Math.min(missing, waiting.nonce());
         }
     }
 
@@ -65,12 +93,16 @@ final class SenderQueue {
     List<WaitingTransaction> invalidFor(Account account) {
         List<WaitingTransaction> invalid =
                 new ArrayList<>(byNonce.headMap(account.nonce()).values());
-        List<WaitingTransaction> valid = validFor(account);
-        invalid.addAll(after(
-                valid.isEmpty()
-                        ? account.nonce() - 1
-                        : valid.get(valid.size() - 1).nonce()));
+        invalid.addAll(uncovered(account, validFor(account)));
         return invalid;
+    }
+
+    /** Transactions with unused nonces after the result of {@link #validFor}. */
+    List<WaitingTransaction> uncovered(Account account, List<WaitingTransaction> valid) {
+        long last = valid.isEmpty()
+                ? account.nonce() - 1
+                : valid.get(valid.size() - 1).nonce();
+        return endsBefore(last + 1) ? List.of() : after(last);
     }
 
     /** Transactions with unused nonces, as far as the balance of this account covers them. */
@@ -92,6 +124,10 @@ final class SenderQueue {
 
     /** The first free nonce from {@code from} on. */
     long nextNonce(long from) {
+        return from >= start && from <= missing ? missing : firstFree(from);
+    }
+
+    private long firstFree(long from) {
         long next = from;
         while (byNonce.containsKey(next)) {
             next++;
@@ -99,17 +135,9 @@ final class SenderQueue {
         return next;
     }
 
-    /** Sum of the sizes from the nonce {@code from} to the first free one. */
-    long bytesWithoutGap(long from) {
-        long next = from;
-        long bytes = 0;
-        for (WaitingTransaction waiting : byNonce.tailMap(from).values()) {
-            if (waiting.nonce() != next++) {
-                break;
-            }
-            bytes += waiting.sizeBytes();
-        }
-        return bytes;
+    /** Transactions with a nonce above the first and below the second. */
+    Collection<WaitingTransaction> between(long above, long below) {
+        return byNonce.subMap(above, false, below, false).values();
     }
 
     /** Total cost without the transaction of this nonce. */

@@ -1,27 +1,59 @@
 package org.kindling.peer.core.mempool;
 
 import java.util.Comparator;
+import java.util.Optional;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberChange;
 
 /**
  * A waiting transaction with frequently used derived values.
  *
  * @param position unique, because arrivals are
+ * @param replacements how many transactions with this nonce were replaced without a fee before it
  */
-record WaitingTransaction(Transaction transaction, Address sender, Amount cost, MempoolPage.Position position) {
+record WaitingTransaction(
+        Transaction transaction,
+        Address sender,
+        Amount cost,
+        MempoolPage.Position position,
+        Origin origin,
+        int replacements) {
     /** Highest fee rate first. */
     static final Comparator<WaitingTransaction> BEST_FIRST = Comparator.comparing(WaitingTransaction::position);
 
-    static WaitingTransaction of(Transaction transaction, long arrival) {
+    static WaitingTransaction of(Transaction transaction, long arrival, Origin origin) {
         return new WaitingTransaction(
                 transaction,
                 transaction.sender(),
                 transaction.cost(),
-                new MempoolPage.Position(rate(transaction), arrival));
+                new MempoolPage.Position(rate(transaction), arrival),
+                origin,
+                0);
+    }
+
+    /** This transaction in the place of one with the same nonce. */
+    WaitingTransaction replacing(WaitingTransaction rival) {
+        return new WaitingTransaction(transaction, sender, cost, position, origin, rival.replacements + 1);
+    }
+
+    /** What administrators decide with it; empty for other transactions. */
+    Optional<MemberChange.Content> decision() {
+        return transaction.body().payload() instanceof Payload.ChangeMember change
+                ? Optional.of(change.change().content())
+                : Optional.empty();
+    }
+
+    /** Whether it concerns stakes or members, so that transactions of others can make it void. */
+    boolean isConditional() {
+        Payload payload = transaction.body().payload();
+        return !(payload instanceof Payload.Transfer
+                || payload instanceof Payload.Inscription
+                || payload instanceof Payload.Notarisation);
     }
 
     long feeRate() {

@@ -11,7 +11,7 @@ import org.kindling.tracker.gate.Problem;
 
 /**
  * The errors that the API itself decides on: for each its code and the names of its values, for programs, and its text,
- * for people. A refused transaction has the code of its {@link Fault} instead.
+ * for people. A refused transaction has the code of its {@link Fault}, and is here only if it has values.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state, and the lists cannot change
 enum ApiError {
@@ -38,6 +38,18 @@ enum ApiError {
             "whom",
             "until"),
 
+    CONFLICTING_TRANSACTION(
+            detail -> new Problem(422, Fault.CONFLICTING_TRANSACTION.slug(), "Refused", detail),
+            Fault.CONFLICTING_TRANSACTION.text()
+                    + ": %s, with a fee of %s and expiry at height %s; a replacement pays a"
+                    + " tenth more, or expires earlier if neither pays a fee",
+            "rival",
+            "rivalFee",
+            "rivalExpiry"),
+    NONCE_GAP(
+            detail -> new Problem(422, Fault.NONCE_GAP.slug(), "Refused", detail),
+            Fault.NONCE_GAP.text() + "; send the transaction with nonce %s first",
+            "missingNonce"),
     BUSY(Problem::unavailable, "%s"),
     STOPPED(Problem::unavailable, "%s"),
     STORAGE_FAILED(Problem::unavailable, "%s"),

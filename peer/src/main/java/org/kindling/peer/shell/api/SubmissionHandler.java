@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.protocol.Fault;
@@ -110,7 +112,7 @@ final class SubmissionHandler {
         return peer.submit(transaction)
                 .compose(verdict -> unlessInABlock(transaction, verdict))
                 .timeout(SETTLING_SECONDS, TimeUnit.SECONDS)
-                .map(verdict -> answer(transaction, verdict))
+                .compose(verdict -> explained(transaction, verdict))
                 .otherwise(error -> new Answer.Refused(
                         error instanceof TimeoutException
                                 ? ApiError.UNDECIDED.problem(transaction.id().hex())
@@ -126,6 +128,30 @@ final class SubmissionHandler {
                 .map(found -> found.filter(where -> !(where instanceof TransactionStanding.Standing.Dropped))
                         .<Verdict>map(where -> Verdict.ALREADY_KNOWN)
                         .orElse(verdict));
+    }
+
+    /** Names the waiting transaction or the missing nonce that a refusal is due to. */
+    private Future<Answer> explained(Transaction transaction, Verdict verdict) {
+        Optional<Fault> fault = verdict.refusal();
+        if (fault.equals(Optional.of(Fault.CONFLICTING_TRANSACTION))) {
+            return peer.ask(view -> new Answer.Refused(conflict(transaction, view)));
+        }
+        if (fault.equals(Optional.of(Fault.NONCE_GAP))) {
+            return peer.ask(
+                    view -> new Answer.Refused(ApiError.NONCE_GAP.problem(view.nextNonce(transaction.sender()))));
+        }
+        return Future.succeededFuture(answer(transaction, verdict));
+    }
+
+    private static Problem conflict(Transaction transaction, PeerView view) {
+        return view.waitingOf(transaction.sender()).stream()
+                .filter(rival -> rival.body().nonce() == transaction.body().nonce())
+                .findFirst()
+                .map(rival -> ApiError.CONFLICTING_TRANSACTION.problem(
+                        rival.id().hex(),
+                        rival.body().fee().units(),
+                        rival.body().expiry().value()))
+                .orElseGet(() -> Problem.refused(Fault.CONFLICTING_TRANSACTION));
     }
 
     private static Transaction transaction(@Nullable Object item) {
@@ -168,12 +194,18 @@ final class SubmissionHandler {
 
     /** Too many submissions at once are no fault of the transaction. */
     private static Problem refused(Fault fault) {
-        return fault == Fault.TOO_FAST
-                ? new Problem(
+        String withRemedy = fault.text() + "; " + fault.remedy();
+        return switch (fault) {
+            case TOO_FAST ->
+                new Problem(
                         503,
                         fault.slug(),
                         "The peer is busy",
-                        "the network is at its limit; send it again in a second, or with a higher fee than all others")
-                : Problem.refused(fault);
+                        "the network is at its limit; send it again in a second, or with a higher fee than all others");
+            case TOO_MANY_UNSETTLED -> new Problem(503, fault.slug(), "The peer is busy", withRemedy);
+            case REPLACED_TOO_OFTEN, DECISION_WAITS, DECISION_CONTRADICTED ->
+                new Problem(422, fault.slug(), "Refused", withRemedy);
+            default -> Problem.refused(fault);
+        };
     }
 }

@@ -2,6 +2,7 @@ package org.kindling.peer.shell.api;
 
 import io.vertx.core.Future;
 import java.util.Optional;
+import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
@@ -42,8 +43,8 @@ final class TransactionStanding {
             return Optional.empty();
         }
 
-        /** In the mempool of this peer. */
-        record Pending(Transaction transaction) implements Standing {
+        /** In the mempool of this peer, or submitted here and waiting outside of it. */
+        record Pending(Transaction transaction, Delay delay) implements Standing {
             @Override
             public Optional<Transaction> known() {
                 return Optional.of(transaction);
@@ -82,7 +83,8 @@ final class TransactionStanding {
     }
 
     Optional<Standing> standing(PeerView view, Hash id, Indexed indexed) {
-        Optional<Standing> waiting = view.waiting(id).map(Standing.Pending::new);
+        Optional<Standing> waiting =
+                view.waiting(id).map(transaction -> new Standing.Pending(transaction, view.delay(transaction)));
         Optional<Standing> found =
                 waiting.or(() -> inOldBlock(view, indexed)).or(() -> inNewBlock(view, id, indexed.reach()));
         long head = view.head().height().value();

@@ -12,6 +12,7 @@ import org.kindling.peer.core.consensus.Templates.Template;
 import org.kindling.peer.core.consensus.stake.ProposerOrder;
 import org.kindling.peer.core.mempool.BlockTemplates;
 import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.core.mempool.Origin;
 import org.kindling.peer.core.validation.CheckTransactions;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.protocol.crypto.KeyPair;
@@ -117,10 +118,16 @@ public final class StakeChainFixture {
                         chain().head().height().next().plus(100),
                         payload)
                 .sign(from);
+        order(order);
+    }
+
+    /** The same for a signed one. */
+    public void order(Transaction order) {
         TransactionsChecked checked =
                 (TransactionsChecked) new CheckTransactions(List.of(order)).run(SignatureRule.best());
         mempool.add(
                 checked.verified().get(0),
+                Origin.LOCAL,
                 chain().state(),
                 chain().head().height().next());
     }

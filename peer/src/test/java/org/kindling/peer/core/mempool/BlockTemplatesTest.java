@@ -45,7 +45,7 @@ final class BlockTemplatesTest {
     @Test
     void aMinedBlockOfWaitingTransactionsIsValid() {
         Transaction waiting = pay(ALICE, 0, BOB, 5);
-        pool.add(verified(waiting), peer.chain().state(), Height.of(1));
+        pool.add(verified(waiting), Origin.LOCAL, peer.chain().state(), Height.of(1));
         long now = BlockFixture.GENESIS_MILLIS + 5_000;
 
         Block block = mine(now);

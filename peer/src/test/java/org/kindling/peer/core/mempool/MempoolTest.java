@@ -64,11 +64,11 @@ final class MempoolTest {
         Transaction next = pay(ALICE, 0, BOB, 5);
         add(next);
         add(pay(ALICE, 2, BOB, 5));
-        assertThat(pool.readyBytes(START)).isEqualTo(next.sizeBytes());
+        assertThat(pool.readyBytes()).isEqualTo(next.sizeBytes());
 
         add(pay(ALICE, 1, BOB, 5));
 
-        assertThat(pool.readyBytes(START)).isEqualTo(pool.bytes());
+        assertThat(pool.readyBytes()).isEqualTo(pool.bytes());
     }
 
     @Test
@@ -84,7 +84,8 @@ final class MempoolTest {
         assertRefused(Fault.TRANSACTION_EXPIRED, expiring(BOB, 0, 0));
         assertRefused(Fault.TRANSACTION_EXPIRES_TOO_LATE, expiring(BOB, 0, 1_000_002));
         StateTrie later = START.with(address(CAROL), new Account(Amount.of(100), 3));
-        assertThat(pool.admissible(pay(CAROL, 2, BOB, 5), later, NEXT).refusal())
+        assertThat(pool.admissible(pay(CAROL, 2, BOB, 5), Origin.LOCAL, later, NEXT)
+                        .refusal())
                 .contains(Fault.NONCE_USED);
         assertThat(pool.size()).isOne();
     }
@@ -155,7 +156,8 @@ final class MempoolTest {
         for (int nonce = 4; nonce < 8; nonce++) {
             Transaction next = pay(ALICE, nonce, BOB, 5);
             assertThat(ahead.submittable(next, afterBlock, NEXT)).isEqualTo(Verdict.ACCEPTED);
-            assertThat(ahead.add(verified(next), afterBlock, NEXT)).isEqualTo(Verdict.ACCEPTED);
+            assertThat(ahead.add(verified(next), Origin.LOCAL, afterBlock, NEXT))
+                    .isEqualTo(Verdict.ACCEPTED);
             assertThat(add(behind, next)).isEqualTo(Verdict.ACCEPTED);
         }
         assertThat(ahead.submittable(pay(ALICE, 8, BOB, 5), afterBlock, NEXT).refusal())
@@ -215,7 +217,11 @@ final class MempoolTest {
             Payload payload = random.nextBoolean()
                     ? new Payload.Inscription(Bytes.wrap(new byte[1 + random.nextInt(700)]))
                     : Payload.Transfer.to(address(BOB), Amount.of(1 + random.nextInt(50)));
-            add(small, BlockFixture.order(from, random.nextInt(20), 10 + random.nextInt(500), payload));
+            small.add(
+                    verified(BlockFixture.order(from, random.nextInt(20), 10 + random.nextInt(500), payload)),
+                    Origin.LOCAL,
+                    START,
+                    NEXT);
 
             assertThat(small.bytes()).isLessThanOrEqualTo(4_000);
             assertThat(small.size()).isLessThanOrEqualTo(12);
@@ -312,18 +318,20 @@ final class MempoolTest {
     }
 
     @Test
-    void dependantsOfLostIncomeAreRemoved() {
+    void whatSpentLostIncomeIsNotRestored() {
         BlockFixture ledger = new BlockFixture();
         Block income = ledger.next(ledger.genesis(), pay(BOB, 0, ALICE, 900_000));
         Block spent = ledger.next(income, pay(ALICE, 0, CAROL, 1_500_000));
         Block adopted = ledger.next(ledger.genesis(), pay(BOB, 0, CAROL, 900_000));
-        pool.add(verified(pay(ALICE, 1, CAROL, 300_000)), ledger.stateAfter(spent), Height.of(3));
+        pool.add(verified(pay(ALICE, 1, CAROL, 300_000)), Origin.LOCAL, ledger.stateAfter(spent), Height.of(3));
 
         int restored =
                 pool.chainMoved(List.of(adopted), List.of(income, spent), ledger.stateAfter(adopted), Height.of(2));
 
         assertThat(restored).isZero();
-        assertThat(pool.list(9)).isEmpty();
+        assertThat(pool.readyBytes()).isZero();
+        assertThat(pool.nextNonce(address(ALICE), ledger.stateAfter(adopted).account(address(ALICE))))
+                .isZero();
     }
 
     @Test
@@ -333,7 +341,7 @@ final class MempoolTest {
         Block income = ledger.next(ledger.genesis(), pay(BOB, 0, ALICE, 900_000));
         Block spent = ledger.next(income, first);
         Block adopted = ledger.next(ledger.genesis(), pay(BOB, 0, CAROL, 900_000));
-        pool.add(verified(pay(ALICE, 1, CAROL, 300_000)), ledger.stateAfter(spent), Height.of(3));
+        pool.add(verified(pay(ALICE, 1, CAROL, 300_000)), Origin.LOCAL, ledger.stateAfter(spent), Height.of(3));
 
         int restored =
                 pool.chainMoved(List.of(adopted), List.of(income, spent), ledger.stateAfter(adopted), Height.of(2));
@@ -350,7 +358,7 @@ final class MempoolTest {
         Block abandoned = ledger.next(ledger.genesis(), first);
         StateTrie spent = ledger.stateAfter(abandoned);
         for (int nonce = 1;
-                pool.add(verified(pay(ALICE, nonce, BOB, 5)), spent, Height.of(2))
+                pool.add(verified(pay(ALICE, nonce, BOB, 5)), Origin.LOCAL, spent, Height.of(2))
                         .isAccepted();
                 nonce++) {
             assertThat(nonce).isLessThan(1_000);
@@ -397,7 +405,7 @@ final class MempoolTest {
                             10 + random.nextInt(90),
                             keys.get(random.nextInt(3)),
                             1 + random.nextInt(400_000));
-                    any.add(verified(order), state, next);
+                    any.add(verified(order), Origin.LOCAL, state, next);
                 }
                 List<Transaction> chosen = any.select(state, next, 3_000, 0);
                 head = ledger.next(head, chosen.toArray(Transaction[]::new));
@@ -413,8 +421,8 @@ final class MempoolTest {
     }
 
     private static Verdict add(Mempool pool, Transaction transaction) {
-        Verdict before = pool.admissible(transaction, START, NEXT);
-        Verdict verdict = pool.add(verified(transaction), START, NEXT);
+        Verdict before = pool.admissible(transaction, Origin.LOCAL, START, NEXT);
+        Verdict verdict = pool.add(verified(transaction), Origin.LOCAL, START, NEXT);
         assertThat(verdict).isEqualTo(before);
         return verdict;
     }

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.boundary.DropReason;
+import org.kindling.peer.boundary.DroppedTransaction;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.SavedAddressBook;
@@ -22,6 +24,7 @@ import org.kindling.peer.boundary.Snapshot;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.MountainRange;
@@ -182,7 +185,48 @@ final class PeerFolderTest {
 
     private static StoredEntry.StateSnapshot snapshot(StateTrie state, long height) {
         return new StoredEntry.StateSnapshot(
-                new Snapshot(Hash.ZERO, Height.of(height), state, MountainRange.EMPTY, Bytes.EMPTY));
+                new Snapshot(Hash.ZERO, Height.of(height), state, MountainRange.EMPTY, Bytes.EMPTY),
+                Optional.of(Hash.ZERO),
+                Height.of(height));
+    }
+
+    @Test
+    void aTransactionStaysWhileTheSnapshotsThatSettleItAreNotFinal() throws IOException {
+        Transaction own = TestBlocks.transaction(1);
+        try (PeerFolder folder = open();
+                Store store = store(folder, TestBlocks.SPEC)) {
+            store.persist(List.of(new StoredEntry.OwnTransaction(own)));
+            for (long height = 1_000; height <= 5_000; height += 1_000) {
+                Snapshot stalled = usedUpTo(own, height).snapshot();
+                store.persist(List.of(new StoredEntry.StateSnapshot(stalled, Optional.of(Hash.ZERO), Height.of(999))));
+            }
+            Snapshot ofAnotherBranch = usedUpTo(own, 6_000).snapshot();
+            store.persist(List.of(new StoredEntry.StateSnapshot(ofAnotherBranch, Optional.empty(), Height.of(5_000))));
+            assertThat(store.recoveredState().ownTransactions()).containsExactly(own);
+
+            store.persist(List.of(usedUpTo(own, 7_000)));
+
+            assertThat(store.recoveredState().ownTransactions()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDroppedTransactionLeavesTheLogAndKeepsItsReason() throws IOException {
+        Transaction own = TestBlocks.transaction(1);
+        DroppedTransaction dropped = new DroppedTransaction(
+                own.id(), new DropReason(Fault.BALANCE_TOO_LOW, 1, own.body().expiry()));
+        try (PeerFolder folder = open();
+                Store store = store(folder, TestBlocks.SPEC)) {
+            store.persist(List.of(new StoredEntry.OwnTransaction(own), new StoredEntry.Dropped(List.of(dropped))));
+            store.persist(List.of(snapshot(StateTrie.EMPTY, 1)));
+        }
+
+        try (PeerFolder folder = open();
+                Store store = store(folder, TestBlocks.SPEC)) {
+            RecoveredState recovered = store.recoveredState();
+            assertThat(recovered.ownTransactions()).isEmpty();
+            assertThat(recovered.dropped()).containsExactly(dropped);
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.kindling.peer.core.chain.state;
 
+import java.util.Optional;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
@@ -75,11 +77,16 @@ public final class StakesInBlock {
      * @return whether it was added
      */
     public boolean take(Transaction transaction) {
-        boolean isAllowed = rules.fault(accounts::account, transaction, height).isEmpty() && hasRoomFor(transaction);
+        boolean isAllowed = fault(transaction).isEmpty() && hasRoomFor(transaction);
         if (isAllowed) {
             rules.apply(accounts, changes, transaction, height);
         }
         return isAllowed;
+    }
+
+    /** The fault of a transaction after the added ones, apart from its cost; empty if it has none. */
+    public Optional<Fault> fault(Transaction transaction) {
+        return rules.fault(accounts::account, transaction, height);
     }
 
     private boolean hasRoomFor(Transaction transaction) {

@@ -1,0 +1,129 @@
+package org.kindling.cli.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.CommandFailed;
+import org.kindling.cli.ExitCode;
+import org.kindling.cli.Printer;
+import org.kindling.cli.option.Count;
+import org.kindling.cli.option.FeeOption;
+import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code kindling wallet cancel}: uses the nonce of a waiting transaction, or a missing nonce, for a transaction that
+ * moves no units.
+ *
+ * <p>That is a notarisation of the cancelled id. Rationale: it needs no balance, and all releases accept it.
+ */
+@Command(
+        name = "cancel",
+        description = {
+            "Cancel a transaction that is in no block yet, or fill a missing nonce.",
+            "A transaction without effect takes its nonce; later ones of the wallet stay valid. The cancellation is"
+                    + " certain once it is final: until then a block may still include the original."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling wallet cancel alice.wallet 9f86…0a08 --data me --wait final",
+            "  kindling wallet cancel alice.wallet --nonce 4 --data me"
+        })
+final class WalletCancelCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE|DIR",
+            description = "Wallet that signed the transaction, or the data directory of a peer whose node key did.")
+    private Path wallet;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Transaction id (64 hex digits).")
+    private @Nullable String id;
+
+    @Option(
+            names = "--nonce",
+            paramLabel = "N",
+            converter = Count.FromZero.class,
+            description = "Instead of an id: a missing nonce that later transactions of the wallet wait for.")
+    private @Nullable Long nonce;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private FeeOption price;
+
+    @Mixin
+    private Submission submission;
+
+    @Override
+    public void run() {
+        if ((id == null) == (nonce == null)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "name either the id of a transaction or, with --nonce, a missing nonce");
+        }
+        Hash cancelled = id == null ? Hash.ZERO : TxCommand.id(id);
+        KeyPair key = passphrase.readAny(wallet);
+        submission.prepare(printer);
+        Submission.Result result = WalletFile.exclusively(
+                NodeKey.file(wallet),
+                () -> submission.submit(client -> new SignedPayload(sign(client, key, cancelled), Optional.empty())));
+        if (id != null) {
+            result.shape().put("cancels", cancelled.hex());
+            printer.message("transaction " + cancelled.hex() + " is cancelled once this one is final");
+        }
+        submission.finish(result, printer, payment -> "");
+    }
+
+    private Transaction sign(ApiClient client, KeyPair key, Hash cancelled) throws IOException {
+        OwnTransaction next = price.next(client, key);
+        Payload payload = new Payload.Notarisation(cancelled);
+        if (nonce != null) {
+            return price.sign(next.withNonce(nonce), payload);
+        }
+        JsonNode waiting = waiting(client, key, cancelled);
+        return price.sign(
+                next.withNonce(waiting.path("nonce").asLong())
+                        .replacing(
+                                waiting.path("fee").asLong(),
+                                waiting.path("expiry").asLong()),
+                payload);
+    }
+
+    private JsonNode waiting(ApiClient client, KeyPair key, Hash cancelled) throws IOException {
+        JsonNode found = client.find("/v1/txs/" + cancelled.hex())
+                .orElseThrow(
+                        () -> refusal(cancelled, "is unknown to this peer; ask the peer to which it was submitted"));
+        if (WaitTargetOption.isDropped(found)) {
+            throw refusal(
+                    cancelled, "is dropped already: " + found.path("reason").asText());
+        }
+        if (found.has("block")) {
+            throw refusal(cancelled, "is in block " + found.path("height").asLong() + " and cannot be cancelled");
+        }
+        String sender = found.path("sender").asText();
+        String prefix = client.read("/v1/network").path("addressPrefix").asText();
+        if (!sender.equals(Address.of(key.publicKey()).text(prefix))) {
+            throw refusal(cancelled, "was signed by " + sender + "; only that wallet can cancel it");
+        }
+        return found;
+    }
+
+    private static CommandFailed refusal(Hash cancelled, String why) {
+        return new CommandFailed(ExitCode.REFUSED, "transaction " + cancelled.hex() + " " + why + "; nothing was sent");
+    }
+}

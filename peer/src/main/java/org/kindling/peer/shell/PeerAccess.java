@@ -82,6 +82,11 @@ public interface PeerAccess {
         return Optional.empty();
     }
 
+    /** The key with which the data directory has voted, if this peer was started without it. */
+    default Optional<AbsentKey> absentKey() {
+        return Optional.empty();
+    }
+
     /**
      * State of the data directory.
      *

@@ -20,6 +20,7 @@ import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.VotingFact;
@@ -70,6 +71,7 @@ public final class PeerNode implements PeerAccess {
     private final CoreLoop loop;
     private final AddressWatch addressWatch;
     private final DuplicateNode duplicateNode = new DuplicateNode();
+    private volatile Optional<AbsentKey> absentKey = Optional.empty();
     private final LoneMinerWarning loneMinerWarning = new LoneMinerWarning();
     private final Promise<Void> filesClosed = Promise.promise();
     private final Promise<Void> stopped = Promise.promise();
@@ -247,6 +249,11 @@ public final class PeerNode implements PeerAccess {
         return duplicateNode.lastSeen(clock.now());
     }
 
+    @Override
+    public Optional<AbsentKey> absentKey() {
+        return absentKey;
+    }
+
     /** Leaves the network: sends what is queued, writes what must be kept and closes the files. */
     public Future<Void> close() {
         leave();
@@ -320,14 +327,16 @@ public final class PeerNode implements PeerAccess {
         return clock.now();
     }
 
-    void start(Peer core, PeerOptions options) {
+    void start(Peer core, PeerOptions options, Optional<AbsentKey> absent) {
+        absentKey = absent;
         isMining = options.production().makesBlocks(openFolder.spec().rules());
         loop.start(core);
         signerRecorder = SignerRecorder.start(facilities, options, core.view());
         if (options.production().isTakingOver()) {
-            LOG.warn("{} {}", node.shortHex(), Production.TAKEN_OVER);
-        } else if (options.production().isOn() && core.view().ownValidator().hasTwin()) {
-            LOG.error("{} {}", node.shortHex(), Production.TWIN);
+            LOG.warn("{} {}", node.shortHex(), Production.takenOver(spec()));
+        } else if ((options.production().isOn() || spec().membership().isOn())
+                && core.view().ownValidator().hasTwin()) {
+            LOG.error("{} {}", node.shortHex(), Production.twin(spec()));
         }
         disk.follow(core.view().head().block());
         facilities.vertx().setPeriodic(INDEX_RETRY_MILLIS, this::retryIndex);
@@ -366,9 +375,11 @@ public final class PeerNode implements PeerAccess {
         } else if (fact instanceof Fact.TipChanged changed) {
             disk.follow(changed.block());
         } else if (fact instanceof VotingFact.TwinHeard) {
-            LOG.error("{} {}", node.shortHex(), Production.TWIN);
+            LOG.error("{} {}", node.shortHex(), Production.twin(spec()));
         } else if (fact instanceof VotingFact.HistoryMissing history && history.isMissing()) {
             LOG.warn("{} {}", node.shortHex(), Production.HISTORY_MISSING);
+        } else if (fact instanceof MemberFact.NotAdmitted) {
+            NoMember.of(loop.view()).ifPresent(refused -> LOG.warn("{} {}", node.shortHex(), refused.text()));
         }
         if (duplicateNode.isNewlySeen(fact, clock.now(), this::isLinked)) {
             LOG.error("{} {}; {}", node.shortHex(), DuplicateNode.WORDS, DuplicateNode.REMEDY);

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.RecoveredState.Signatures;
 import org.kindling.peer.core.Peer;
@@ -142,9 +143,9 @@ record PeerStart(Facilities facilities, PeerOptions options) {
             node = created;
             return listening(created)
                     .compose(bound -> blocking(() -> restored(openFolder, bound, created.now())))
-                    .map(core -> {
-                        created.start(core, options);
-                        return core;
+                    .map(restored -> {
+                        created.start(restored.core(), options, restored.absentKey());
+                        return restored;
                     });
         }
 
@@ -161,7 +162,9 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         }
     }
 
-    private Peer restored(OpenFolder openFolder, Endpoint bound, Instant now) throws IOException {
+    private record Restored(Peer core, Optional<AbsentKey> absentKey) {}
+
+    private Restored restored(OpenFolder openFolder, Endpoint bound, Instant now) throws IOException {
         RecoveredState recovered = recoveredState(openFolder);
         Peer core = new Peer(setup(openFolder, bound), recovered, now);
         long stored = recovered.headers().stream()
@@ -183,14 +186,30 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                     openFolder.node().shortHex(),
                     loss);
         }
-        return core;
+        return new Restored(core, absentKey(openFolder, core.view()));
+    }
+
+    private Optional<AbsentKey> absentKey(OpenFolder openFolder, PeerView view) throws IOException {
+        Optional<AbsentKey> absent = AbsentKey.atStart(options, view);
+        if (absent.isPresent()) {
+            if (options.production().isTakingOver()
+                    && options.production().validator().isEmpty()) {
+                throw new IOException(
+                        "--take-over needs the key with which '" + options.folder() + "' has voted; add --validator "
+                                + absent.get().wallet().map(ShellQuoting::word).orElse("FILE"));
+            }
+            LOG.warn(
+                    "{} {}; {}",
+                    openFolder.node().shortHex(),
+                    absent.get().words(),
+                    absent.get().remedy(view));
+        }
+        return absent;
     }
 
     private RecoveredState recoveredState(OpenFolder openFolder) throws IOException {
         RecoveredState recovered = openFolder.store().recoveredState();
-        if (!options.production().isOn() && !recovered.lastSigned().equals(LastSigned.NOTHING)) {
-            LOG.warn("{} {}", openFolder.node().shortHex(), Production.FORMER);
-        }
+
         LastSigned known = recovered.lastSigned();
         Optional<SignerRecord> ahead = signerRecord()
                 .filter(record -> record.isAheadOf(openFolder.spec().id(), openFolder.node(), known));

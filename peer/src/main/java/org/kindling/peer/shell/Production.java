@@ -24,24 +24,44 @@ public record Production(
         Optional<Path> signerRecord) {
     static final Production NONE = new Production(false, Optional.empty(), false, Optional.empty(), Optional.empty());
 
-    /** Logged when another copy of the validator key is in use. */
-    static final String TWIN = "stopped voting: another process votes with the same validator key, and two votes that"
-            + " contradict each other cost half of the stake. Stop the other copy for good, then start this peer again with --take-over";
-
     /** Logged when the data directory does not know what the validator key has signed. */
     static final String HISTORY_MISSING =
             "signs nothing until other peers have told it what its validator key has signed"
                     + " before; kindling status says what it waits for";
 
-    static final String TAKEN_OVER =
-            "votes again with its validator key; if another copy of the key is still in use, half of the stake may be lost";
-
-    static final String FORMER =
-            "has voted with a validator key before, and does not vote now: --validator FILE is missing";
+    private static final String RECORD_SUFFIX = ".peer";
 
     /** Without a record outside the data directory. */
     public Production(boolean isMining, Optional<KeyPair> validator, boolean isTakingOver, Optional<String> rewardTo) {
         this(isMining, validator, isTakingOver, rewardTo, Optional.empty());
+    }
+
+    /** The file beside a wallet that records what its key has signed. */
+    public static Path signerRecordOf(Path wallet) {
+        return wallet.resolveSibling(wallet.getFileName() + RECORD_SUFFIX);
+    }
+
+    /** The absolute path of the wallet with the validator key, if that has a record beside it. */
+    Optional<Path> wallet() {
+        return signerRecord
+                .map(file -> file.toAbsolutePath().toString())
+                .filter(file -> file.endsWith(RECORD_SUFFIX))
+                .map(file -> Path.of(file.substring(0, file.length() - RECORD_SUFFIX.length())));
+    }
+
+    /** Logged when another copy of the validator key is in use. */
+    static String twin(NetworkSpec spec) {
+        return "stopped voting: another process votes with the same validator key, and two votes that contradict each other "
+                + penalty(spec) + ". Stop the other copy for good, then start this peer again with --take-over";
+    }
+
+    static String takenOver(NetworkSpec spec) {
+        return "votes again with its validator key; if another copy of the key is still in use, contradicting votes "
+                + penalty(spec);
+    }
+
+    private static String penalty(NetworkSpec spec) {
+        return spec.membership().isOn() ? "end the appointment of this key for good" : "cost half of the stake";
     }
 
     boolean isOn() {

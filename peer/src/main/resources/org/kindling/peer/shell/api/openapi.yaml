@@ -433,6 +433,8 @@ components:
           properties:
             role: {type: string, enum: [none, member, validator, admin]}
             invited: {type: boolean, description: "whether it has an invitation"}
+            access: {type: string, enum: [community, private]}
+            key: {type: string, pattern: "^[0-9a-f]{64}$", description: "the public key of this peer, by which administrators name it"}
             refusal: {type: string, pattern: "^[a-z-]+$", description: "why it is no member: invitation-used-up, invitation-expired, invitation-withdrawn, not-a-member, …"}
             words: {type: string, description: "the same as text"}
             remedy: {type: string, description: "what to do about it"}
@@ -450,6 +452,15 @@ components:
         exit: {$ref: "#/components/schemas/Exit"}
         index: {$ref: "#/components/schemas/Index"}
         repairs: {$ref: "#/components/schemas/Repairs"}
+        missingKey:
+          type: object
+          description: "the data directory has voted with a validator key that the ledger still counts, this peer was started without it, and no other peer votes with it; else absent"
+          required: [words, remedy]
+          properties:
+            key: {type: string, pattern: "^[0-9a-f]{64}$", description: "absent if an older release has voted"}
+            words: {type: string}
+            remedy: {type: string}
+          additionalProperties: false
         duplicateNode:
           type: object
           description: "another peer with the same node key was noticed in the last 10 minutes, as after copying a data directory; else absent"

@@ -49,7 +49,7 @@ public final class Peer implements Actor {
         this.storageRecovery = new StorageRecovery(components);
         this.exits = new ValidatorExits(components, recoveredState.lastSigned());
         this.view = new CurrentPeerView(components, handlers, exits, () -> nowMillis);
-        handlers.transactions().recovered(recoveredState.ownTransactions());
+        handlers.transactions().restore(recoveredState);
         handlers.records().check(Optional.empty(), "capsule", setup.records(), nowMillis);
     }
 

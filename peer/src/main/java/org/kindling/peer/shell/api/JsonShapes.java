@@ -320,7 +320,7 @@ final class JsonShapes {
 
     JsonObject standing(TransactionStanding.Standing standing) {
         if (standing instanceof TransactionStanding.Standing.Pending pending) {
-            return transaction(pending.transaction()).put("status", "pending");
+            return DelayShape.on(transaction(pending.transaction()).put("status", "pending"), pending.delay());
         }
         if (standing instanceof TransactionStanding.Standing.InBlock settled) {
             TransactionStanding.Place place = settled.place();

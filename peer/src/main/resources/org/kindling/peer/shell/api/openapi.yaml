@@ -289,6 +289,10 @@ components:
         height: {$ref: "#/components/schemas/Height"}
         target: {type: integer, minimum: 0, description: "syncing, indexing: the height at which that is done"}
         known: {type: integer, minimum: 1, description: "isolated: number of known peers"}
+        rival: {type: string, pattern: "^[0-9a-f]{64}$", description: "conflicting-transaction: the waiting one with the same nonce"}
+        rivalFee: {type: integer, minimum: 0, description: "conflicting-transaction: its fee"}
+        rivalExpiry: {type: integer, minimum: 0, description: "conflicting-transaction: its expiry"}
+        missingNonce: {type: integer, minimum: 0, description: "nonce-gap: the nonce to send first"}
         whom: {type: string, description: "banned: the banned host"}
         until: {$ref: "#/components/schemas/Time"}
       additionalProperties: false
@@ -909,6 +913,11 @@ components:
           properties: {member: {$ref: "#/components/schemas/Hash"}, role: {type: string, enum: [none, member, validator, admin]}, approvedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}}}
           additionalProperties: false
         status: {type: string, enum: [pending, available, justified, final, conflict, dropped], description: "pending: not in a block yet; available to conflict: status of its block"}
+        delay: {type: string, description: "pending: what keeps it out of the next block, as text; absent if nothing does"}
+        missingNonce: {type: integer, minimum: 0, description: "pending: the lowest earlier nonce of its sender that no waiting transaction has"}
+        obstacle: {type: string, pattern: "^[a-z-]+$", description: "pending: the fault for which this peer keeps it outside the mempool"}
+        isVoid: {type: boolean, description: "with obstacle: whether it violates a rule on the present chain, so that it is dropped when that is final"}
+        revertedFrom: {type: integer, minimum: 0, description: "pending: height of the abandoned block that included it"}
         reason: {type: string, description: "why it was dropped, as text; it is in no block, and may be submitted again"}
         fault: {type: string, pattern: "^[a-z-]+$", description: "why it was dropped: nonce-used, transaction-expired, conflicting-transaction, balance-too-low, …"}
         height: {$ref: "#/components/schemas/Height"}

@@ -52,7 +52,8 @@ final class SnapshotSchedule {
 
     /**
      * The block to write a snapshot of: once per multiple of the spacing, and after the greatest number of
-     * transactions, or as many as there are accounts, and when the last one is abandoned. It is on the best chain and its state is in memory.
+     * transactions, or as many as there are accounts, and when the last one is abandoned. It is on the best chain
+     * and its state is in memory.
      */
     Optional<BlockNode> due(ChainIndex applied) {
         long height = applied.tip().height() - depth;

@@ -33,7 +33,7 @@ final class BlockPlaces {
      */
     private final Deque<Written> inOrder = new ArrayDeque<>();
 
-    /** Blocks without a known ancestor. They are kept as long as they are among the blocks that a start reads anyway. */
+    /** Blocks with a missing ancestor. They are kept only while a start reads their part of the log anyway. */
     private final Set<Hash> aside = new HashSet<>();
 
     private record Written(Hash id, long offset) {}

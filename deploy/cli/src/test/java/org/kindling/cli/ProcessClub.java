@@ -313,15 +313,18 @@ final class ProcessClub {
     }
 
     private boolean write(Machine machine) throws IOException {
-        JsonNode sent =
-                require(words("wallet send", machine.data, "--record", "minutes-" + ++files, "--data", machine.data));
+        JsonNode sent = require(words("wallet send", machine.data, "--record", minutes(), "--data", machine.data));
         transactions.add(sent.path("id").asText());
         return true;
     }
 
     private boolean writeWithGap(Machine machine) throws IOException {
-        run(words("wallet send", newWallet(), "--record gap --nonce 1 --data", machine.data));
+        run(words("wallet send", newWallet(), "--record", minutes(), "--nonce 1 --data", machine.data));
         return true;
+    }
+
+    private Path minutes() throws IOException {
+        return Files.writeString(folder.resolve(++files + ".txt"), "minutes " + files);
     }
 
     private String newWallet() throws IOException {

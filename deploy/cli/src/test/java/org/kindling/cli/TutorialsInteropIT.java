@@ -80,7 +80,7 @@ final class TutorialsInteropIT {
     private long members(NetworkNamespaces machines, int machine) throws Exception {
         return ask(machines, machine, "member", "list", "--data", "me")
                 .lines()
-                .filter(line -> line.matches("[0-9a-f]{64}  (member|validator) .*"))
+                .filter(line -> line.matches("[0-9a-f]{8,} +(member|validator) .*"))
                 .count();
     }
 

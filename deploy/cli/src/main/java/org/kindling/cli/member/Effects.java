@@ -13,6 +13,9 @@ import org.kindling.protocol.membership.MemberRole;
 
 /** What a decision or an invitation does, in sentences for an administrator. */
 record Effects(Roster roster, Prediction prediction) {
+    static final String UNPREDICTED = "warning: the peer is of an older version and cannot predict whether blocks still"
+            + " become final; check yourself that more than two thirds of the validators run afterwards";
+
     static String noun(MemberRole role) {
         return switch (role) {
             case MEMBER -> "an ordinary member";
@@ -25,8 +28,7 @@ record Effects(Roster roster, Prediction prediction) {
     List<String> ofDecision(boolean isOwnPeer) {
         List<String> lines = new ArrayList<>(List.of(deed()));
         if (!prediction.isOfPeer()) {
-            lines.add("warning: the peer is of an older version and cannot predict whether blocks stay final; check"
-                    + " yourself that more than two thirds of the validators run afterwards");
+            lines.add(UNPREDICTED);
         }
         if (prediction.changesValidators()) {
             lines.addAll(validators());
@@ -48,12 +50,12 @@ record Effects(Roster roster, Prediction prediction) {
     }
 
     /** For an invitation of so many validators. */
-    List<String> ofInvitation(int uses) {
+    String ofInvitation(int uses) {
         int count = prediction.validators().size() - 1 + uses;
         List<JsonNode> absent = prediction.absent().stream()
                 .filter(entry -> !Roster.key(entry.path("key")).equals(prediction.key()))
                 .toList();
-        return List.of((uses == 1 ? "then " : "once all have joined, ") + quorum(count) + absences(absent));
+        return (uses == 1 ? "then " : "once all have joined, ") + quorum(count) + absences(absent);
     }
 
     private String deed() {
@@ -66,7 +68,11 @@ record Effects(Roster roster, Prediction prediction) {
             return "this makes " + label + " " + noun(prediction.role().get()) + was;
         }
         if (before.isPresent()) {
-            return "this removes " + label + ", " + noun(before.get());
+            boolean isInLabel = roster.entry(key)
+                    .path("origin")
+                    .asText()
+                    .equals("founding-" + before.get().word());
+            return "this removes " + label + (isInLabel ? "" : ", " + noun(before.get()));
         }
         int admitted = roster.admittedBy(key).size();
         return "this withdraws " + (roster.invitation(key).isPresent() ? "" : "any invitation with ") + label

@@ -85,8 +85,9 @@ final class InvitationOutput {
             printer.message(
                     "the holder becomes a validator only once its peer is linked and has all blocks; from then on"
                             + " that peer must keep running");
-            prediction.ifPresent(known ->
-                    new Effects(roster, known).ofInvitation(content.uses()).forEach(printer::message));
+            printer.message(prediction
+                    .map(known -> new Effects(roster, known).ofInvitation(content.uses()))
+                    .orElse(Effects.UNPREDICTED));
         }
         printer.message(
                 missing == 0

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -120,6 +125,45 @@ final class Club implements AutoCloseable {
             }
             return false;
         });
+    }
+
+    /** Waits until "me" has this contact to another peer. */
+    void awaitContact(String name, String contact) throws IOException {
+        Patience.until(
+                name + " is " + contact,
+                () -> read("me", "/v1/members/" + key(name))
+                        .path("contact")
+                        .asText()
+                        .equals(contact));
+    }
+
+    /** The URL of a proxy for "me" that lacks the route for forecasts, as the API of an older release does. */
+    String apiWithoutForecasts() {
+        URI api = URI.create(running.get("me").apiUrl());
+        HttpClient client = facilities.vertx().createHttpClient();
+        Future<HttpServer> proxy = facilities
+                .vertx()
+                .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+                .requestHandler(request -> request.body()
+                        .compose(body -> client.request(
+                                        request.method(),
+                                        api.getPort(),
+                                        api.getHost(),
+                                        request.uri().replace("/forecast", "/unknown"))
+                                .compose(forwarded -> {
+                                    forwarded
+                                            .headers()
+                                            .addAll(request.headers())
+                                            .remove("Host");
+                                    return forwarded.send(body);
+                                }))
+                        .compose(answer -> answer.body()
+                                .compose(body -> request.response()
+                                        .setStatusCode(answer.statusCode())
+                                        .end(body))))
+                .listen(0, api.getHost());
+        return "http://" + api.getHost() + ":"
+                + Await.result(proxy, "the proxy did not start").actualPort();
     }
 
     /** Waits until a block that does not exist yet is final. */

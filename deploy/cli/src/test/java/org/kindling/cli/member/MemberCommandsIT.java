@@ -95,12 +95,7 @@ final class MemberCommandsIT {
     void theSafeOrderThatARefusalNamesWorks() throws Exception {
         try (Club club = new Club(folder)) {
             club.join("Anna");
-            Patience.until(
-                    "Anna is ready",
-                    () -> club.read("me", "/v1/members/" + club.key("Anna"))
-                            .path("contact")
-                            .asText()
-                            .equals("synced"));
+            club.awaitContact("Anna", "synced");
             String advice = club.admin("member", "revoke", "founder").err();
 
             List<String[]> commands = advice.lines()
@@ -159,23 +154,45 @@ final class MemberCommandsIT {
     void anApprovalIsPredictedAgain() throws Exception {
         try (Club club = new Club(folder, "--admins", "3")) {
             club.join("Anna");
+            club.awaitContact("Anna", "synced");
             String decision = succeeded(club.admin("member", "promote", "Anna", "--role", "validator"))
                     .out()
                     .strip();
             String[] approve = {"member", "approve", decision, "--admin-key", club.path("club/admin-2.wallet")};
             club.stop("Anna");
 
-            Patience.until(
-                    "Anna's link is gone",
-                    () -> club.read("me", "/v1/peers").path("peers").isEmpty());
+            club.awaitContact("Anna", "not-linked");
             assertThat(club.at("me", approve).err()).contains("Anna", "has not been seen for", "nothing was signed");
             assertThat(club.read("me", "/v1/peers/known").findValuesAsText("manual"))
                     .doesNotContain("true");
             club.start("Anna");
+            club.awaitContact("Anna", "synced");
 
             assertThat(succeeded(club.at("me", approve)).err()).contains("this makes Anna", "a validator");
             club.awaitRole("Anna", "validator");
             club.awaitFinality("me");
+        }
+    }
+
+    @Test
+    void aPeerWithoutForecastsStillTakesDecisions() throws Exception {
+        try (Club club = new Club(folder)) {
+            String[] revoke = {
+                "member",
+                "revoke",
+                club.path("club/admin-2.wallet"),
+                "--admin-key",
+                club.path("club/founder.wallet"),
+                "--api",
+                club.apiWithoutForecasts(),
+                "--token-file",
+                club.path("me/api.token")
+            };
+
+            assertThat(succeeded(CommandOutput.by(revoke)).err()).contains("cannot predict");
+
+            club.awaitRole("club/admin-2.wallet", "none");
+            assertThat(CommandOutput.by(revoke).err()).contains("is already removed");
         }
     }
 

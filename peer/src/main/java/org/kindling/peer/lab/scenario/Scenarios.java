@@ -31,6 +31,7 @@ import org.kindling.peer.lab.scenario.finality.HollowHeaders;
 import org.kindling.peer.lab.scenario.finality.MajorityAttack;
 import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
 import org.kindling.peer.lab.scenario.finality.TwoFinalities;
+import org.kindling.peer.lab.scenario.finality.ValidatorsApartForLong;
 import org.kindling.peer.lab.scenario.finality.ValidatorsDecide;
 import org.kindling.peer.lab.scenario.finality.ValidatorsGone;
 import org.kindling.peer.lab.scenario.finality.ValidatorsLate;
@@ -97,6 +98,8 @@ public final class Scenarios {
             FaultsForMonths.forAYear(),
             new ValidatorsLeak(),
             new ValidatorsSplit(),
+            ValidatorsApartForLong.inHalves(),
+            ValidatorsApartForLong.returningApart(),
             new OperatorsGoOn(),
             new FalseValidators(),
             new HollowHeaders(),

@@ -139,11 +139,6 @@ public final class Store implements Closeable {
         return blocks;
     }
 
-    /** The frozen block at this height; faster than by id. */
-    public Optional<Block> frozenBlock(long height) {
-        return blocks.frozenBlock(height);
-    }
-
     /** Locations of transactions and histories of addresses; call {@link Index#follow} with each new tip. */
     public Index index() {
         return index;

@@ -22,7 +22,6 @@ import org.kindling.peer.shell.disk.PrivateFiles;
 import org.kindling.peer.shell.disk.Store;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -98,9 +97,8 @@ public record NetworkExport(Path data, Path file) {
     }
 
     private Block block(long height, Store store, PeerView peer) throws IOException {
-        Optional<Block> block = height <= store.archive().frozen().height()
-                ? store.frozenBlock(height)
-                : peer.headerAt(Height.of(height)).map(BlockHeader::id).flatMap(store.archive()::block);
+        Optional<Block> block = peer.headerAt(Height.of(height))
+                .flatMap(header -> store.archive().block(header.id(), height));
         return block.orElseThrow(() -> new IOException("the block at height " + height + " in '" + data
                 + "' is damaged; start the peer, which fetches it from others, and export again"));
     }

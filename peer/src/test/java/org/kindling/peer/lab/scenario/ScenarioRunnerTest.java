@@ -64,6 +64,8 @@ final class ScenarioRunnerTest {
                         "faults-for-a-year",
                         "validators-leak",
                         "validators-split",
+                        "validators-apart-for-long",
+                        "validators-return-apart",
                         "operators-go-on",
                         "false-validators",
                         "hollow-headers",

@@ -92,6 +92,8 @@ final class PrivateNetworkIT {
                     .isTrue();
             until(host, view -> view.links().isEmpty());
             until(guest, view -> view.membership().refusal().isPresent());
+            Transaction record = transaction(network.spec, RICH, 1, new Payload.Notarisation(Hash.ZERO));
+            assertThat(settle(guest.submit(record)).refusal()).contains(Fault.NOT_A_MEMBER);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.kindling.peer.lab.scenario.membership;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,11 +27,10 @@ import org.kindling.protocol.membership.MemberRole;
 final class ClubCommands {
     private static final int MACHINES_MAX = 14;
     private static final int RECORDS_MAX = 4;
-    /** More than a mempool takes of one sender. */
-    private static final int MANY_RECORDS = 200;
-
-    private static final int RECORDS_A_SLOT = 50;
-    private static final int MANY_ONE_IN = 4;
+    private static final int VARIANTS = 4;
+    /** Objections to what the ledger and the links are made to survive; some steps overrule them, as --force does. */
+    private static final Set<Forecast.Objection> HARMLESS =
+            Set.of(Forecast.Objection.LAST_VALIDATOR, Forecast.Objection.CARRIES_VALIDATOR);
 
     private final Club club;
     private final List<Invitation> invitations = new ArrayList<>();
@@ -84,7 +84,7 @@ final class ClubCommands {
                 case REPEAT -> previous.ifPresent(decision -> decide(decision.key(), decision.role()));
                 case WRITE -> write();
                 case WRITE_WITH_GAP -> writeWithGap();
-                case STRANGER, STOP, START, RESTART, LOSE_DISK, RESTORE_BACKUP, SET_CLOCK, SPLIT, HEAL ->
+                case STRANGER, STOP, START, RESTART, LOSE_DISK, RESTORE_BACKUP, SET_CLOCK, SPLIT, CUT_OFF, HEAL ->
                     throw new IllegalArgumentException(step.kind() + " is no command");
             }
         }
@@ -162,7 +162,7 @@ final class ClubCommands {
         }
 
         private boolean decide(PublicKey key, Optional<MemberRole> role) {
-            return decide(new Decision(key, role), Set.of());
+            return decide(new Decision(key, role), step.place() % VARIANTS == 1 ? HARMLESS : Set.of());
         }
 
         /** @return whether it was signed and submitted */
@@ -189,33 +189,33 @@ final class ClubCommands {
             return true;
         }
 
-        /** A few records, or as many in each of several slots as a program would write. */
+        /** A replacement may be given at another peer. */
         private void write() {
-            boolean isMany = step.target() % MANY_ONE_IN == 0;
-            int records = isMany ? MANY_RECORDS : 1 + step.target() % RECORDS_MAX;
             KeyPair sender = place.plan().key();
-            for (int written = 0; written < records; written += RECORDS_A_SLOT) {
-                long first = view.nextNonce(Address.of(sender.publicKey()));
-                for (int i = 0; i < Math.min(records, RECORDS_A_SLOT); i++) {
-                    club.submissions().submitRecord(place, sender, first + i);
-                }
-                club.simulation().run(Slots.of(isMany ? 2 : 0));
-            }
+            long first = view.nextNonce(Address.of(sender.publicKey()));
+            boolean isMany = step.target() % VARIANTS == 0;
+            int records = isMany ? ClubSubmissions.MANY_RECORDS : 1 + step.target() % RECORDS_MAX;
+            club.submissions().write(place, sender, first, records);
             note(records + " records are written");
+            if (step.target() % VARIANTS == 1) {
+                club.simulation().run(Duration.ofMillis(step.place()));
+                step.target(club.places()).ifPresent(other -> {
+                    club.submissions().replace(other, sender, first);
+                    club.run().note("the first is replaced at " + other);
+                });
+            }
         }
 
         /** Enough to fill a mempool. In a community network only the keys of members can try. */
         private void writeWithGap() {
             List<KeyPair> senders = club.spec().membership().isPrivate()
                     ? Stream.generate(club::newKey)
-                            .limit(Club.MEMPOOL_MAX / RECORDS_A_SLOT + 1)
+                            .limit(Club.MEMPOOL_MAX / ClubSubmissions.RECORDS_AT_ONCE + 1)
                             .toList()
                     : List.of(place.plan().key());
             for (KeyPair sender : senders) {
                 long first = view.nextNonce(Address.of(sender.publicKey())) + 1;
-                for (int i = 0; i < RECORDS_A_SLOT; i++) {
-                    club.submissions().submitRecord(place, sender, first + i);
-                }
+                club.submissions().write(place, sender, first, ClubSubmissions.RECORDS_AT_ONCE);
                 club.simulation().run(Slots.of(0.25));
             }
             note("records are written behind missing nonces");

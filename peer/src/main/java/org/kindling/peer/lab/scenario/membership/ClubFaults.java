@@ -13,13 +13,17 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.Grant;
 
 /** Injects the faults of a club, and ends them. */
 final class ClubFaults {
     private static final int MACHINES_MAX = 16;
+    private static final int CUT_OFF_SLOTS = 4;
     private static final int CLOCK_SECONDS_MAX = 30;
 
     private final Club club;
@@ -61,6 +65,7 @@ final class ClubFaults {
                 running.ifPresent(
                         machine -> setClock(machine, step.place() % (2 * CLOCK_SECONDS_MAX) - CLOCK_SECONDS_MAX));
             case SPLIT -> split(step);
+            case CUT_OFF -> running.ifPresent(this::cutOff);
             case HEAL -> end();
             default -> throw new IllegalArgumentException(step.kind() + " is no fault");
         }
@@ -122,6 +127,17 @@ final class ClubFaults {
                         + club.machines().stream()
                                 .filter(machine -> (sides >> machine.index() & 1) == 1)
                                 .toList());
+    }
+
+    private void cutOff(LabPeer machine) {
+        simulation.network().heal();
+        simulation.network().split(index -> index == machine.index() ? 1 : 0);
+        isSplit = true;
+        KeyPair sender = machine.plan().key();
+        long nonce = Club.view(machine).nextNonce(Address.of(sender.publicKey()));
+        club.submissions().write(machine, sender, nonce, ClubSubmissions.MANY_RECORDS);
+        simulation.run(Slots.of(CUT_OFF_SLOTS));
+        restart(machine, "is cut off, accepts many records and restarts", () -> {});
     }
 
     private void restoreBackup(ClubStep step) {

@@ -47,7 +47,7 @@ public record ClubStep(Kind kind, int target, int place, boolean isAtOnce) {
         REPLACE_ADMIN(4),
         /** Gives the previous decision again. */
         REPEAT(5),
-        /** A member writes some records. */
+        /** A member writes some records, and sometimes replaces the first. */
         WRITE(7),
         /** A member's program writes records whose nonces start at 1. */
         WRITE_WITH_GAP(1),
@@ -67,6 +67,8 @@ public record ClubStep(Kind kind, int target, int place, boolean isAtOnce) {
         SET_CLOCK(2),
         /** Splits the machines into two sides. */
         SPLIT(3),
+        /** A machine loses its line, accepts many records, and restarts. */
+        CUT_OFF(2),
         /** Ends all faults: the split, wrong clocks, and machines that are off. */
         HEAL(5);
 

@@ -18,6 +18,7 @@ import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.engine.StepListener;
+import org.kindling.peer.lab.scenario.measure.Slots;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -32,6 +33,12 @@ import org.kindling.protocol.ledger.TransactionBody;
 
 /** Submits the transactions of a club, and follows each acknowledged one to its end. */
 final class ClubSubmissions implements StepListener {
+    /** More than a mempool takes of one sender. */
+    static final int MANY_RECORDS = 200;
+
+    static final int RECORDS_AT_ONCE = 50;
+
+    private static final int BATCH_SLOTS = 4;
     private static final Height EXPIRY = Height.of(100_000);
     private static final Set<Fault> NO_ROOM = Set.of(Fault.MEMPOOL_FULL, Fault.TOO_FAST);
 
@@ -41,6 +48,7 @@ final class ClubSubmissions implements StepListener {
     private final Map<Hash, Transaction> submitted = new LinkedHashMap<>();
     private final List<Acknowledged> open = new ArrayList<>();
     private final Set<Hash> finalIds = new HashSet<>();
+    private final Set<Hash> trulyDropped = new HashSet<>();
     private Height read = Height.GENESIS;
     private long acknowledged;
 
@@ -54,25 +62,66 @@ final class ClubSubmissions implements StepListener {
     }
 
     void submit(LabPeer machine, KeyPair sender, long nonce, Payload payload) {
+        submit(machine, sender, nonce, payload, EXPIRY);
+    }
+
+    private void submit(LabPeer machine, KeyPair sender, long nonce, Payload payload, Height expiry) {
         Transaction transaction = new TransactionBody(
-                        spec.id(), spec.branch(), sender.publicKey(), nonce, Amount.ZERO, EXPIRY, payload)
+                        spec.id(), spec.branch(), sender.publicKey(), nonce, Amount.ZERO, expiry, payload)
                 .sign(sender);
         submitted.put(transaction.id(), transaction);
         simulation.submit(machine, transaction);
     }
 
-    void submitRecord(LabPeer machine, KeyPair sender, long nonce) {
-        byte[] number =
-                ByteBuffer.allocate(Integer.BYTES).putInt(submitted.size()).array();
-        submit(machine, sender, nonce, new Payload.Inscription(Bytes.wrap(number)));
+    /** Submits records with consecutive nonces, and waits for a few blocks between batches. */
+    void write(LabPeer machine, KeyPair sender, long firstNonce, int records) {
+        for (int i = 0; i < records; i++) {
+            if (i > 0 && i % RECORDS_AT_ONCE == 0) {
+                simulation.run(Slots.of(BATCH_SLOTS));
+            }
+            submit(machine, sender, firstNonce + i, newRecord());
+        }
+    }
+
+    /** Without fees, the transaction that expires earlier wins. */
+    void replace(LabPeer machine, KeyPair sender, long nonce) {
+        submit(machine, sender, nonce, newRecord(), Height.of(EXPIRY.value() - 1));
+    }
+
+    private Payload newRecord() {
+        return new Payload.Inscription(Bytes.wrap(
+                ByteBuffer.allocate(Integer.BYTES).putInt(submitted.size()).array()));
     }
 
     @Override
     public void reported(ObservedStep observedStep, Fact fact) {
-        if (!(fact instanceof Fact.SubmissionSettled settled)) {
-            return;
+        if (fact instanceof Fact.SubmissionSettled settled) {
+            settled(observedStep.peer(), settled);
+        } else if (fact instanceof Fact.SubmissionDropped dropped && submitted.containsKey(dropped.transaction())) {
+            if (isTrue(dropped.why(), submitted.get(dropped.transaction()), Club.view(observedStep.peer()))) {
+                trulyDropped.add(dropped.transaction());
+            }
         }
-        LabPeer machine = observedStep.peer();
+    }
+
+    private boolean isTrue(DropReason reason, Transaction transaction, PeerView ledger) {
+        TransactionBody body = transaction.body();
+        return switch (reason.fault()) {
+            case NONCE_USED ->
+                body.nonce() < ledger.account(transaction.sender()).nonce();
+            case CONFLICTING_TRANSACTION ->
+                submitted.values().stream()
+                        .map(Transaction::body)
+                        .anyMatch(other -> other.sender().equals(body.sender())
+                                && other.nonce() == body.nonce()
+                                && body.expiry().isAbove(other.expiry()));
+            default ->
+                rules.fault(ledger::account, transaction, ledger.head().height().next())
+                        .isPresent();
+        };
+    }
+
+    private void settled(LabPeer machine, Fact.SubmissionSettled settled) {
         Transaction transaction = Objects.requireNonNull(submitted.get(settled.transaction()));
         if (settled.verdict().isAccepted()) {
             open.add(new Acknowledged(transaction, machine, machine.disk().replacements()));
@@ -119,15 +168,12 @@ final class ClubSubmissions implements StepListener {
         long next = ledger.account(transaction.sender()).nonce();
         Optional<DropReason> dropped = Club.view(one.machine()).dropReason(transaction.id());
         if (dropped.isEmpty()) {
-            return nonce > next ? Optional.empty() : Optional.of("is neither final nor dropped");
+            boolean isWaiting =
+                    Club.view(one.machine()).waiting(transaction.id()).isPresent();
+            return nonce > next && isWaiting ? Optional.empty() : Optional.of("is neither final nor dropped");
         }
-        boolean isTrue = nonce < next
-                || dropped.get().fault() != Fault.NONCE_USED
-                        && rules.fault(
-                                        ledger::account,
-                                        transaction,
-                                        ledger.head().height().next())
-                                .isPresent();
+        boolean isTrue =
+                dropped.get().fault() == Fault.NONCE_USED ? nonce < next : trulyDropped.contains(transaction.id());
         if (isTrue) {
             open.remove(one);
         }

@@ -26,24 +26,30 @@ public final class RandomAdministration extends Scenario {
     private static final Duration AT_ONCE = Duration.ofMillis(20);
 
     private final ClubPlan plan;
+    private final boolean isDrawn;
 
     public RandomAdministration() {
-        this(ClubPlan.draw(0, STEPS));
+        this(ClubPlan.draw(0, 0), /* isDrawn= */ false);
     }
 
-    /** The scenario of one plan, if it is not {@link #drawn} again. */
+    /** The scenario of one plan, whatever the seed. */
     public RandomAdministration(ClubPlan plan) {
+        this(plan, /* isDrawn= */ true);
+    }
+
+    private RandomAdministration(ClubPlan plan, boolean isDrawn) {
         super(
                 "random-administration",
                 7,
                 "Administrators invite, remove and appoint at random among faults, with 1 to 7 validators; blocks become final, outsiders get none, members link, nothing accepted is lost, and the status is true.",
                 Voting.Stall.WAIT);
         this.plan = plan;
+        this.isDrawn = isDrawn;
     }
 
     @Override
     public Scenario drawn(long seed) {
-        return new RandomAdministration(ClubPlan.draw(seed, STEPS));
+        return isDrawn ? this : new RandomAdministration(ClubPlan.draw(seed, STEPS));
     }
 
     @Override

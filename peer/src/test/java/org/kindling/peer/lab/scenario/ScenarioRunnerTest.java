@@ -80,7 +80,8 @@ final class ScenarioRunnerTest {
                         "clock-ahead",
                         "members-only",
                         "invitation-used-twice",
-                        "founder-gone");
+                        "founder-gone",
+                        "random-administration");
         assertThat(Scenarios.all()).allSatisfy(scenario -> {
             assertThat(scenario.sentence()).endsWith(".");
             assertThat(Scenarios.find(scenario.name())).contains(scenario);

@@ -41,7 +41,7 @@ public final class KnownSignatures {
 
     private final Set<Known> known;
     private final int includedMax;
-    /** By block, the oldest first. */
+    /** By block, the oldest first. Rationale for leaving out empty blocks: no limit would count them. */
     private final Deque<List<Known>> included = new ArrayDeque<>();
 
     private int includedCount;
@@ -64,7 +64,9 @@ public final class KnownSignatures {
      * Rationale: the block is still waiting to be applied.
      */
     public void addChecked(List<Transaction> transactions) {
-        fresh.add(transactions);
+        if (!transactions.isEmpty()) {
+            fresh.add(transactions);
+        }
     }
 
     private void addFresh() {

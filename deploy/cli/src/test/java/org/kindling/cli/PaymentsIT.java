@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.api.ApiClient;
 
 /** Payments from the command line to a real peer. */
 @Tag("processes")
@@ -217,6 +218,35 @@ final class PaymentsIT {
         Kindling.Said wrong = Kindling.run(folder, "wallet", "submit", "note.tx", "--data", "p");
         assertThat(wrong.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(wrong.err()).contains("'note.tx' is not a signed transaction");
+    }
+
+    @Test
+    void aWaitingPaymentIsCancelledForAHigherFee() throws Exception {
+        String wallet = "shop/founder.wallet";
+        String payment = Kindling.ask(
+                        folder,
+                        "wallet",
+                        "send",
+                        wallet,
+                        "--to",
+                        payee + "=25",
+                        "--nonce",
+                        "1",
+                        "--fee",
+                        "50",
+                        "--data",
+                        "p",
+                        "--json")
+                .path("id")
+                .asText();
+
+        String cancellation = Kindling.ask(folder, "wallet", "cancel", wallet, payment, "--data", "p", "--json")
+                .path("id")
+                .asText();
+
+        ApiClient api = Kindling.api(folder.resolve("p"));
+        assertThat(api.read("/v1/txs/" + payment).path("status").asText()).isEqualTo("dropped");
+        assertThat(api.read("/v1/txs/" + cancellation).path("fee").asLong()).isEqualTo(55);
     }
 
     private String address(String wallet) throws Exception {

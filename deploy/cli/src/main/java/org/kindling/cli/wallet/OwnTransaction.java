@@ -89,7 +89,7 @@ public final class OwnTransaction {
         return new OwnTransaction(rules, key, other, expiry);
     }
 
-    /** The same transaction, so that it replaces a waiting one with its nonce: by its expiry without fees, else by its fee. */
+    /** This transaction in the place of a waiting one: with an earlier expiry, or a higher fee if there are fees. */
     OwnTransaction replacing(long rivalFee, long rivalExpiry) {
         return rivalFee == 0 && rules.path("feePerKibMin").asLong() == 0
                 ? new OwnTransaction(rules, key, nonce, Height.of(Math.max(0, rivalExpiry - 1)))

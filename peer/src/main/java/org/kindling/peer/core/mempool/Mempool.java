@@ -6,11 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.MempoolPage;
@@ -41,9 +38,9 @@ import org.kindling.protocol.membership.MembershipRules;
  * transaction that has the same nonce by mistake replaces nothing.
  *
  * <p>When the pool is full, transactions behind a missing nonce are evicted, then those without a fee from the largest
- * {@link Shares}, then the one with the lowest fee rate, each with those of the same sender that depend on it. Decisions
- * of administrators that can take effect go before all others. When a sender has too many, the one with the last nonce is. Rationale: what cannot be included
- * next must not displace what can.
+ * {@link Shares}, then the one with the lowest fee rate, each with those of the same sender that depend on it.
+ * Decisions of administrators that can take effect go before all others. When a sender has too many, the one with the
+ * last nonce is evicted. Rationale: what cannot be included next must not displace what can.
  *
  * <p>All waiting transactions of one sender together must be covered by its balance. Rationale: the same units must not
  * fill the pool repeatedly.
@@ -52,11 +49,6 @@ public final class Mempool {
     private static final Receivers RECEIVERS = new Receivers();
     /** Clients may submit one half of what a sender may have here. */
     private static final int SUBMITTED_SHARE = 2;
-
-    /** Upper bounds for transactions behind a missing nonce, which gossip also causes by delivering out of order. */
-    private static final int GAPPED_MAX = 2_048;
-
-    private static final int GAPPED_BYTES_MAX = 2 << 20;
 
     /** Replacements without a fee for one nonce. */
     private static final int REPLACEMENTS_MAX = 16;
@@ -69,31 +61,15 @@ public final class Mempool {
     private final PayloadRules payloads;
     private final Limits.Mempool limits;
     private final boolean areSendersMembers;
-    private final Map<Hash, WaitingTransaction> byId = new LinkedHashMap<>();
-    private final Map<Long, Transaction> byShortId = new LinkedHashMap<>();
-    private final Map<Address, SenderQueue> bySender = new LinkedHashMap<>();
-    private final TreeMap<MempoolPage.Position, WaitingTransaction> byFee = new TreeMap<>();
-    /** In the order of their arrival. */
-    private final NavigableMap<Long, WaitingTransaction> conditional = new TreeMap<>();
-
-    private final NavigableMap<Long, WaitingTransaction> decisions = new TreeMap<>();
-    /** Behind a missing nonce. */
-    private Shares gapped = new Shares(true);
-    /** The others, if they pay no fee. */
-    private Shares free;
-
-    private final List<Transaction> removed = new ArrayList<>();
-    private long bytes;
+    private final MempoolIndex index;
     private long arrivals;
-    private long changes;
-    private long earliestExpiry = Long.MAX_VALUE;
 
     public Mempool(NetworkSpec spec, Limits.Mempool limits) {
         this.payloads = new PayloadRules(spec);
         this.rules = new TransactionRules(spec);
         this.limits = limits;
         this.areSendersMembers = spec.membership().access() == MembershipRules.Access.COMMUNITY;
-        this.free = new Shares(!areSendersMembers);
+        this.index = new MempoolIndex(areSendersMembers);
     }
 
     // ------------------------------------------------------------------ admission
@@ -106,14 +82,12 @@ public final class Mempool {
      * @param next height of the next block
      */
     public Verdict admissible(Transaction transaction, Origin origin, StateTrie state, Height next) {
-        if (byId.containsKey(transaction.id())) {
+        if (index.byId().containsKey(transaction.id())) {
             return Verdict.ALREADY_KNOWN;
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, origin);
         return verdict(fault(entry, state.account(entry.sender()), state, next)
-                .or(() -> fits(entry, evictionsFor(entry, state, next))
-                        ? Optional.empty()
-                        : Optional.of(Fault.MEMPOOL_FULL)));
+                .or(() -> roomFor(entry, state, next).suffices() ? Optional.empty() : Optional.of(Fault.MEMPOOL_FULL)));
     }
 
     private static Verdict verdict(Optional<Fault> fault) {
@@ -146,13 +120,14 @@ public final class Mempool {
         if (fault.isPresent()) {
             return fault;
         }
-        Optional<WaitingTransaction> rival = rival(entry.sender(), entry.nonce());
+        Optional<WaitingTransaction> rival = index.rival(entry.sender(), entry.nonce());
         if (rival.isPresent()) {
             return replacementFault(entry, rival.get(), SUBMITTED_SHARE);
         }
         boolean isCrowded = isGapped(entry, account)
-                && (gapped.sizeOf(Origin.LOCAL) >= GAPPED_MAX / SUBMITTED_SHARE
-                        || gapped.bytesOf(Origin.LOCAL) + entry.sizeBytes() > GAPPED_BYTES_MAX / SUBMITTED_SHARE);
+                && (index.gapped().sizeOf(Origin.LOCAL) >= Room.GAPPED_MAX / SUBMITTED_SHARE
+                        || index.gapped().bytesOf(Origin.LOCAL) + entry.sizeBytes()
+                                > Room.GAPPED_BYTES_MAX / SUBMITTED_SHARE);
         return isCrowded ? Optional.of(Fault.NONCE_GAP) : Optional.empty();
     }
 
@@ -167,7 +142,7 @@ public final class Mempool {
     }
 
     private Verdict add(Transaction transaction, Origin origin, boolean isNew, StateTrie state, Height next) {
-        if (byId.containsKey(transaction.id())) {
+        if (index.byId().containsKey(transaction.id())) {
             return Verdict.ALREADY_KNOWN;
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, ++arrivals, origin);
@@ -177,27 +152,38 @@ public final class Mempool {
         if (fault.isPresent()) {
             return verdict(fault);
         }
-        follow(entry.sender(), account);
+        index.follow(entry.sender(), account);
         boolean isGapped = isGapped(entry, account);
-        Evictions evictions = isGapped ? evictionsBehindGap(entry) : evictionsFor(entry, state, next);
-        if (isGapped && !fitsBehindGap(entry, evictions)) {
+        Room room = isGapped ? roomBehindGap(entry) : roomFor(entry, state, next);
+        if (isGapped && !room.sufficesBehindGap()) {
             return new Verdict.Rejected(Fault.NONCE_GAP);
         }
-        if (!fits(entry, evictions)) {
+        if (!room.suffices()) {
             return new Verdict.Rejected(Fault.MEMPOOL_FULL);
         }
-        Optional<WaitingTransaction> rival = rival(entry.sender(), entry.nonce());
-        rival.ifPresent(this::evict);
-        evictions.all.values().forEach(this::evict);
-        SenderQueue queue = bySender.get(entry.sender());
+        Optional<WaitingTransaction> rival = index.rival(entry.sender(), entry.nonce());
+        rival.ifPresent(index::evict);
+        room.clear();
+        SenderQueue queue = index.bySender().get(entry.sender());
         if (queue != null && queue.size() >= limits.perSenderMax()) {
-            evict(queue.last());
+            index.evict(queue.last());
         }
-        insert(rival.map(entry::replacing).orElse(entry), account);
-        if (!evictions.all.isEmpty()) {
-            trimGapped();
-        }
+        index.insert(rival.map(entry::replacing).orElse(entry), account);
         return Verdict.ACCEPTED;
+    }
+
+    private Room roomFor(WaitingTransaction entry, StateTrie state, Height next) {
+        Room room = new Room(index, limits, entry);
+        if (!room.suffices()) {
+            room.make(urgent(state, next), isUrgent(entry.transaction(), state, next));
+        }
+        return room;
+    }
+
+    private Room roomBehindGap(WaitingTransaction entry) {
+        Room room = new Room(index, limits, entry);
+        room.makeBehindGap();
+        return room;
     }
 
     private Optional<Fault> fault(WaitingTransaction entry, Account account, StateTrie state, Height next) {
@@ -229,7 +215,7 @@ public final class Mempool {
         Optional<Fault> fault =
                 canFollow ? Optional.empty() : payloads.fault(state::account, entry.transaction(), next);
         boolean isEffective = canFollow && !isGapped(entry, state.account(entry.sender()));
-        boolean hasRoom = decisions.size() < (isEffective ? DECISIONS_MAX : RIVAL_DECISIONS_MAX);
+        boolean hasRoom = index.decisions().size() < (isEffective ? DECISIONS_MAX : RIVAL_DECISIONS_MAX);
         return fault.isPresent() || hasRoom ? fault : Optional.of(Fault.MEMPOOL_FULL);
     }
 
@@ -248,14 +234,15 @@ public final class Mempool {
     private Outlook outlook(Predicate<WaitingTransaction> counts, StateTrie state, Height next) {
         return new Outlook(
                 new StakesInBlock(payloads, state, next, Integer.MAX_VALUE),
-                decisions.values().stream()
-                        .filter(waiting -> waiting.nonce() < queue(waiting).missing())
+                index.decisions().stream()
+                        .filter(waiting ->
+                                waiting.nonce() < index.queue(waiting).missing())
                         .filter(counts)
                         .toList());
     }
 
     private List<WaitingTransaction> effectiveDecisions(StateTrie state, Height next) {
-        return decisions.isEmpty()
+        return index.decisions().isEmpty()
                 ? List.of()
                 : outlook(any -> true, state, next).effective();
     }
@@ -265,7 +252,8 @@ public final class Mempool {
         List<WaitingTransaction> urgent = new ArrayList<>();
         Map<Address, Long> reached = new LinkedHashMap<>();
         for (WaitingTransaction decision : effectiveDecisions(state, next)) {
-            urgent.addAll(queue(decision).between(reached.getOrDefault(decision.sender(), -1L), decision.nonce() + 1));
+            urgent.addAll(
+                    index.queue(decision).between(reached.getOrDefault(decision.sender(), -1L), decision.nonce() + 1));
             reached.put(decision.sender(), decision.nonce());
         }
         return urgent;
@@ -277,11 +265,12 @@ public final class Mempool {
 
     private Optional<Fault> accountFault(WaitingTransaction entry, Account account) {
         Optional<Fault> fault = senderFault(entry, account, 1)
-                .or(() -> rival(entry.sender(), entry.nonce()).flatMap(rival -> replacementFault(entry, rival, 1)));
+                .or(() ->
+                        index.rival(entry.sender(), entry.nonce()).flatMap(rival -> replacementFault(entry, rival, 1)));
         if (fault.isPresent()) {
             return fault;
         }
-        SenderQueue queue = bySender.get(entry.sender());
+        SenderQueue queue = index.bySender().get(entry.sender());
         long costOfOthers = queue == null ? 0 : queue.costBesides(entry.nonce());
         boolean isCovered =
                 costOfOthers + entry.cost().units() <= account.balance().units();
@@ -293,7 +282,7 @@ public final class Mempool {
         if (entry.nonce() - account.nonce() > limits.nonceAheadMax() / share) {
             return Optional.of(Fault.NONCE_TOO_FAR);
         }
-        SenderQueue queue = bySender.get(entry.sender());
+        SenderQueue queue = index.bySender().get(entry.sender());
         boolean isCrowded =
                 queue != null && queue.size() >= limits.perSenderMax() / share && queue.endsBefore(entry.nonce());
         return isCrowded ? Optional.of(Fault.TOO_MANY_PENDING) : Optional.empty();
@@ -316,94 +305,9 @@ public final class Mempool {
 
     /** Whether a waiting transaction with the same nonce takes precedence over this one. */
     public boolean isReplaced(Transaction transaction) {
-        return rival(transaction.sender(), transaction.body().nonce())
+        return index.rival(transaction.sender(), transaction.body().nonce())
                 .filter(rival -> replaces(rival.transaction(), transaction))
                 .isPresent();
-    }
-
-    // ------------------------------------------------------------------ room
-
-    /** Transactions that would make room for a new one. */
-    private static final class Evictions {
-        private final Map<Hash, WaitingTransaction> all = new LinkedHashMap<>();
-        private long bytes;
-
-        void add(WaitingTransaction waiting) {
-            if (all.putIfAbsent(waiting.id(), waiting) == null) {
-                bytes += waiting.sizeBytes();
-            }
-        }
-    }
-
-    /** Transactions of other senders to evict so that this one fits; too few if that is not possible. */
-    private Evictions evictionsFor(WaitingTransaction entry, StateTrie state, Height next) {
-        Evictions evictions = new Evictions();
-        if (fits(entry, evictions)) {
-            return evictions;
-        }
-        Set<Hash> kept = new LinkedHashSet<>();
-        urgent(state, next).forEach(waiting -> kept.add(waiting.id()));
-        Predicate<WaitingTransaction> isEnough = victim -> {
-            if (!fits(entry, evictions) && !victim.sender().equals(entry.sender()) && !kept.contains(victim.id())) {
-                queue(victim).from(victim).forEach(evictions::add);
-            }
-            return fits(entry, evictions);
-        };
-        gapped.offerAll(isEnough);
-        boolean isUrgent = isUrgent(entry.transaction(), state, next);
-        if (entry.feeRate() == 0 && !isUrgent) {
-            free.offerLarger(entry, isEnough);
-            return evictions;
-        }
-        free.offerAll(isEnough);
-        for (WaitingTransaction cheapest : byFee.descendingMap().values()) {
-            if (cheapest.feeRate() >= entry.feeRate() && !isUrgent || isEnough.test(cheapest)) {
-                break;
-            }
-        }
-        return evictions;
-    }
-
-    /** The same for a transaction behind a missing nonce, which only evicts others of that kind. */
-    private Evictions evictionsBehindGap(WaitingTransaction entry) {
-        Evictions evictions = new Evictions();
-        BooleanSupplier fits = () -> fitsBehindGap(entry, evictions) && fits(entry, evictions);
-        if (!fits.getAsBoolean()) {
-            gapped.offerLarger(entry, victim -> {
-                if (!victim.sender().equals(entry.sender())) {
-                    evictions.add(victim);
-                }
-                return fits.getAsBoolean();
-            });
-        }
-        return evictions;
-    }
-
-    private boolean fits(WaitingTransaction entry, Evictions evictions) {
-        return fits(entry, evictions, limits.transactionsMax() - byId.size(), limits.bytesMax() - bytes);
-    }
-
-    private boolean fitsBehindGap(WaitingTransaction entry, Evictions evictions) {
-        return fits(entry, evictions, GAPPED_MAX - gapped.size(), GAPPED_BYTES_MAX - gapped.bytes());
-    }
-
-    private boolean fits(WaitingTransaction entry, Evictions evictions, int placesLeft, long bytesLeft) {
-        int places = placesLeft + evictions.all.size();
-        long room = bytesLeft + evictions.bytes;
-        return places > 0 && entry.sizeBytes() <= room
-                || rival(entry.sender(), entry.nonce())
-                        .filter(rival -> entry.sizeBytes() <= room + rival.sizeBytes())
-                        .isPresent();
-    }
-
-    /** Restores the bounds after transactions have lost their predecessors. */
-    private void trimGapped() {
-        while (gapped.size() > GAPPED_MAX || gapped.bytes() > GAPPED_BYTES_MAX) {
-            gapped.offerAll(victim -> {
-                evict(victim);
-                return true;
-            });
-        }
     }
 
     /**
@@ -412,7 +316,7 @@ public final class Mempool {
      */
     public long roomClaimedBy(Transaction transaction) {
         WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, Origin.LOCAL);
-        return entry.feeRate() == 0 ? free.roomClaimedBy(entry) : Long.MAX_VALUE;
+        return entry.feeRate() == 0 ? index.free().roomClaimedBy(entry) : Long.MAX_VALUE;
     }
 
     // ------------------------------------------------------------------ removal
@@ -424,15 +328,15 @@ public final class Mempool {
      * @return number of restored transactions
      */
     public int chainMoved(List<Block> adopted, List<Block> abandoned, StateTrie state, Height next) {
-        if (byId.isEmpty() && abandoned.isEmpty()) {
+        if (index.byId().isEmpty() && abandoned.isEmpty()) {
             return 0;
         }
         if (abandoned.isEmpty()) {
-            conditional.values().stream()
+            index.conditional().stream()
                     .filter(waiting ->
                             waiting.nonce() < state.account(waiting.sender()).nonce())
                     .toList()
-                    .forEach(this::evict);
+                    .forEach(index::evict);
             included(adopted, state);
             dropVoid(areSendersMembers && changeMembers(adopted), state, next);
             return 0;
@@ -444,8 +348,8 @@ public final class Mempool {
             collectAccounts(block, accounts);
         }
         abandoned.forEach(block -> collectAccounts(block, accounts));
-        included.forEach(id -> Optional.ofNullable(byId.get(id)).ifPresent(this::remove));
-        accounts.forEach(sender -> follow(sender, state.account(sender)));
+        included.forEach(id -> Optional.ofNullable(index.byId().get(id)).ifPresent(index::remove));
+        accounts.forEach(sender -> index.follow(sender, state.account(sender)));
         int restored = 0;
         for (Block block : abandoned) {
             for (Transaction transaction : block.transactions()) {
@@ -454,7 +358,7 @@ public final class Mempool {
                 restored += isRestored ? 1 : 0;
             }
         }
-        accounts.forEach(sender -> removeInvalid(sender, state.account(sender)));
+        accounts.forEach(sender -> index.removeInvalid(sender, state.account(sender)));
         dropVoid(areSendersMembers, state, next);
         return restored;
     }
@@ -471,27 +375,25 @@ public final class Mempool {
      * @param isAnyVoid whether a sender may have lost the right to write
      */
     private void dropVoid(boolean isAnyVoid, StateTrie state, Height next) {
-        dropExpired(next);
+        index.dropExpired(next);
         Set<Hash> effective = new LinkedHashSet<>();
         effectiveDecisions(state, next).forEach(waiting -> effective.add(waiting.id()));
-        (isAnyVoid ? byId.values() : conditional.values())
+        (isAnyVoid ? index.byId().values() : index.conditional())
                 .stream()
                         .filter(waiting -> !effective.contains(waiting.id())
                                 && payloads.fault(state::account, waiting.transaction(), next)
                                         .isPresent())
                         .toList()
-                        .forEach(this::evict);
-        trimGapped();
+                        .forEach(index::evict);
+        Room.trimGapped(index);
     }
 
     /**
-     * Returns and forgets the transactions that were evicted, replaced or void since the last call. Payments whose nonce
-     * a block has used are not among them.
+     * Returns and forgets the transactions that were evicted, replaced or void since the last call. Payments whose
+     * nonce a block has used are not among them.
      */
     public List<Transaction> takeRemoved() {
-        List<Transaction> taken = List.copyOf(removed);
-        removed.clear();
-        return taken;
+        return index.takeRemoved();
     }
 
     /**
@@ -503,15 +405,15 @@ public final class Mempool {
         for (Block block : adopted) {
             count += block.transactions().size();
         }
-        if (2 * count > byId.size()) {
-            keepValid(state);
+        if (2 * count > index.byId().size()) {
+            index.keepValid(state);
             return;
         }
         Set<Address> senders = new LinkedHashSet<>();
         for (Block block : adopted) {
             block.transactions().forEach(transaction -> senders.add(transaction.sender()));
         }
-        senders.forEach(sender -> removeInvalid(sender, state.account(sender)));
+        senders.forEach(sender -> index.removeInvalid(sender, state.account(sender)));
     }
 
     /**
@@ -526,7 +428,7 @@ public final class Mempool {
         if (verdict.refusal().filter(Fault.BALANCE_TOO_LOW::equals).isEmpty()) {
             return verdict;
         }
-        SenderQueue queue = queue(transaction.sender());
+        SenderQueue queue = index.queue(transaction.sender());
         List<WaitingTransaction> dependants = queue.after(transaction.body().nonce());
         long costOfEarlier = queue.costBesides(transaction.body().nonce())
                 - dependants.stream().mapToLong(later -> later.cost().units()).sum();
@@ -534,7 +436,7 @@ public final class Mempool {
                 > state.account(transaction.sender()).balance().units()) {
             return verdict;
         }
-        dependants.forEach(this::evict);
+        dependants.forEach(index::evict);
         return add(transaction, origin, /* isNew= */ false, state, next);
     }
 
@@ -546,55 +448,30 @@ public final class Mempool {
         }
     }
 
-    private void removeInvalid(Address sender, Account account) {
-        follow(sender, account);
-        for (WaitingTransaction invalid : queue(sender).invalidFor(account)) {
-            if (invalid.nonce() < account.nonce()) {
-                remove(invalid);
-            } else {
-                evict(invalid);
-            }
-        }
-    }
-
-    private void dropExpired(Height next) {
-        if (earliestExpiry >= next.value()) {
-            return;
-        }
-        byId.values().stream()
-                .filter(waiting -> waiting.expiry() < next.value())
-                .toList()
-                .forEach(this::evict);
-        earliestExpiry = byId.values().stream()
-                .mapToLong(WaitingTransaction::expiry)
-                .min()
-                .orElse(Long.MAX_VALUE);
-    }
-
     // ------------------------------------------------------------------ queries
 
     public boolean contains(Hash id) {
-        return byId.containsKey(id);
+        return index.byId().containsKey(id);
     }
 
     public Optional<Transaction> find(Hash id) {
-        return Optional.ofNullable(byId.get(id)).map(WaitingTransaction::transaction);
+        return Optional.ofNullable(index.byId().get(id)).map(WaitingTransaction::transaction);
     }
 
     /** Finds a transaction by the first eight bytes of its id, as used in compact blocks. */
     public Optional<Transaction> findShort(long shortId) {
-        return Optional.ofNullable(byShortId.get(shortId));
+        return Optional.ofNullable(index.byShortId().get(shortId));
     }
 
     /** The next free nonce of this sender: after all its waiting transactions without a gap. */
     public long nextNonce(Address sender, Account account) {
-        SenderQueue queue = bySender.get(sender);
+        SenderQueue queue = index.bySender().get(sender);
         return queue == null ? account.nonce() : queue.nextNonce(account.nonce());
     }
 
     /** Waiting transactions of this sender, in the order of their nonces. */
     public List<Transaction> of(Address sender) {
-        return queue(sender).all();
+        return index.queue(sender).all();
     }
 
     /** The waiting decisions of administrators that can all take effect, in the order in which they do. */
@@ -615,8 +492,9 @@ public final class Mempool {
      * @param after where the previous page ended; empty for the first page
      */
     public MempoolPage page(Optional<MempoolPage.Position> after, int most) {
-        Collection<WaitingTransaction> remaining =
-                after.map(position -> byFee.tailMap(position, false).values()).orElse(byFee.values());
+        Collection<WaitingTransaction> remaining = after.map(
+                        position -> index.byFee().tailMap(position, false).values())
+                .orElse(index.byFee().values());
         List<WaitingTransaction> listed = remaining.stream().limit(most + 1L).toList();
         boolean isLast = listed.size() <= most;
         return new MempoolPage(
@@ -628,28 +506,28 @@ public final class Mempool {
 
     /** Whether this one pays a higher fee rate than all waiting ones. */
     public boolean isOutbidBy(Transaction transaction) {
-        return !byFee.isEmpty()
+        return !index.byFee().isEmpty()
                 && WaitingTransaction.of(transaction, 0, Origin.LOCAL).feeRate()
-                        > byFee.firstEntry().getValue().feeRate();
+                        > index.byFee().firstEntry().getValue().feeRate();
     }
 
     public int size() {
-        return byId.size();
+        return index.byId().size();
     }
 
     /** Sum of the encoded sizes. */
     public long bytes() {
-        return bytes;
+        return index.bytes();
     }
 
     /** Sum of the encoded sizes of those that are not behind a missing nonce. */
     public long readyBytes() {
-        return bytes - gapped.bytes();
+        return index.bytes() - index.gapped().bytes();
     }
 
     /** A counter that changes with every addition and removal. */
     public long changes() {
-        return changes;
+        return index.changes();
     }
 
     /**
@@ -665,125 +543,13 @@ public final class Mempool {
         int room = Math.min(bytesMax, Block.BYTES_MAX);
         Selection selection = new Selection(state, height, stakes, room);
         selection.prefer(urgent(state, height), Transaction.BYTES_MAX);
-        if (free.size() == 0 || readyBytes() <= room && byId.size() <= Block.TRANSACTIONS_MAX) {
-            return selection.of(byFee.values());
+        if (index.free().size() == 0 || readyBytes() <= room && index.byId().size() <= Block.TRANSACTIONS_MAX) {
+            return selection.of(index.byFee().values());
         }
-        List<WaitingTransaction> order =
-                new ArrayList<>(byFee.headMap(new MempoolPage.Position(0, 0)).values());
-        order.addAll(free.inTurns());
+        List<WaitingTransaction> order = new ArrayList<>(
+                index.byFee().headMap(new MempoolPage.Position(0, 0)).values());
+        order.addAll(index.free().inTurns());
         return selection.of(order);
-    }
-
-    // ------------------------------------------------------------------ indexes
-
-    /** Empty if nothing of this sender waits. */
-    private SenderQueue queue(Address sender) {
-        SenderQueue queue = bySender.get(sender);
-        return queue == null ? new SenderQueue(0) : queue;
-    }
-
-    private SenderQueue queue(WaitingTransaction waiting) {
-        return queue(waiting.sender());
-    }
-
-    private Optional<WaitingTransaction> rival(Address sender, long nonce) {
-        SenderQueue queue = bySender.get(sender);
-        return queue == null ? Optional.empty() : queue.at(nonce);
-    }
-
-    private void insert(WaitingTransaction waiting, Account account) {
-        byId.put(waiting.id(), waiting);
-        byShortId.putIfAbsent(waiting.shortId(), waiting.transaction());
-        SenderQueue queue = bySender.computeIfAbsent(waiting.sender(), sender -> new SenderQueue(account.nonce()));
-        long missing = queue.missing();
-        queue.put(waiting);
-        shares(waiting, waiting.nonce() > missing).ifPresent(shares -> shares.add(waiting));
-        gapMoved(queue, missing);
-        byFee.put(waiting.position(), waiting);
-        if (waiting.isConditional()) {
-            conditional.put(waiting.position().arrival(), waiting);
-            waiting.decision().ifPresent(any -> decisions.put(waiting.position().arrival(), waiting));
-        }
-        bytes += waiting.sizeBytes();
-        earliestExpiry = Math.min(earliestExpiry, waiting.expiry());
-        changes++;
-    }
-
-    private Optional<Shares> shares(WaitingTransaction waiting, boolean isGapped) {
-        if (isGapped) {
-            return Optional.of(gapped);
-        }
-        return waiting.feeRate() == 0 ? Optional.of(free) : Optional.empty();
-    }
-
-    private void follow(Address sender, Account account) {
-        SenderQueue queue = bySender.get(sender);
-        if (queue != null && queue.start() != account.nonce()) {
-            long missing = queue.missing();
-            queue.startAt(account.nonce());
-            gapMoved(queue, missing);
-        }
-    }
-
-    /** Moves the transactions between the earlier and the present first free nonce to their side of the gap. */
-    private void gapMoved(SenderQueue queue, long before) {
-        long now = queue.missing();
-        if (Math.abs(now - before) <= 1) {
-            return;
-        }
-        for (WaitingTransaction waiting : queue.between(Math.min(before, now), Math.max(before, now))) {
-            shares(waiting, now > before).ifPresent(shares -> shares.remove(waiting));
-            shares(waiting, now < before).ifPresent(shares -> shares.add(waiting));
-        }
-    }
-
-    /** Fills the pool anew. Rationale: a block usually includes most of what waits, and none of that is read here. */
-    private void keepValid(StateTrie state) {
-        List<SenderQueue> queues = List.copyOf(bySender.values());
-        List<Address> senders = List.copyOf(bySender.keySet());
-        byId.clear();
-        byShortId.clear();
-        bySender.clear();
-        byFee.clear();
-        conditional.clear();
-        decisions.clear();
-        gapped = new Shares(true);
-        free = new Shares(!areSendersMembers);
-        bytes = 0;
-        earliestExpiry = Long.MAX_VALUE;
-        changes++;
-        for (int i = 0; i < queues.size(); i++) {
-            Account account = state.account(senders.get(i));
-            List<WaitingTransaction> valid = queues.get(i).validFor(account);
-            valid.forEach(waiting -> insert(waiting, account));
-            queues.get(i).uncovered(account, valid).forEach(waiting -> removed.add(waiting.transaction()));
-        }
-    }
-
-    /** Removes a transaction that is in no block. */
-    private void evict(WaitingTransaction waiting) {
-        remove(waiting);
-        removed.add(waiting.transaction());
-    }
-
-    private void remove(WaitingTransaction waiting) {
-        byId.remove(waiting.id());
-        byShortId.remove(waiting.shortId(), waiting.transaction());
-        SenderQueue queue = queue(waiting);
-        long missing = queue.missing();
-        shares(waiting, waiting.nonce() > missing).ifPresent(shares -> shares.remove(waiting));
-        queue.remove(waiting);
-        gapMoved(queue, missing);
-        if (queue.isEmpty()) {
-            bySender.remove(waiting.sender());
-        }
-        byFee.remove(waiting.position());
-        if (waiting.isConditional()) {
-            conditional.remove(waiting.position().arrival());
-            decisions.remove(waiting.position().arrival());
-        }
-        bytes -= waiting.sizeBytes();
-        changes++;
     }
 
     /** Accounts other than the sender's whose balance a payload changes and that can send transactions. */

@@ -24,7 +24,7 @@ public record ClubFixture(NetworkSpec spec) {
     public static final KeyPair VALIDATOR = BlockFixture.key("validator");
     public static final long EXPIRY = 10_000;
 
-    /** With proof of work, for blocks that only a mempool sees. */
+    /** With proof of work, which has no limits of load. */
     public static ClubFixture mined(MembershipRules.Access access) {
         return of(access, BlockFixture.SPEC.rules());
     }

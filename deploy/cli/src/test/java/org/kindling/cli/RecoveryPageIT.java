@@ -2,6 +2,7 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.cli.wallet.WalletFile;
 import org.kindling.tracker.Patience;
 
 /**
@@ -23,6 +27,9 @@ import org.kindling.tracker.Patience;
 final class RecoveryPageIT {
     private static final Path PAGE = Path.of("../../docs/recovery.md");
     private static final String ME = "me";
+
+    /** A vote counts as recent for four checkpoints. */
+    private static final int LATELY_BLOCKS = 4;
 
     @TempDir
     private Path folder;
@@ -112,6 +119,95 @@ final class RecoveryPageIT {
         }
     }
 
+    /** One network goes through all sections, because starting one takes longer than most of them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"community", "private"})
+    void appointedValidators(String profile) throws Exception {
+        try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", profile)) {
+            String invite = "kindling invite create --data peer-1 --admin-key village/founder.wallet";
+            cluster.makesNewBlocksFinal(1);
+            execute(invite + " --role validator");
+            execute("kindling peer --join kindling:… --data anna");
+            awaitVotes(cluster, keyOf("anna"), 4);
+            execute("kindling backup --data anna backup/anna");
+
+            cluster.kill(2);
+            if (profile.equals("private")) {
+                execute(invite);
+            } else {
+                placeholders.put("kindling:…", capsule(cluster, 1));
+            }
+            follow("Lost disk");
+            awaitVotes(
+                    cluster,
+                    WalletFile.publicKey(folder.resolve("village/validator-2.wallet"))
+                            .hex(),
+                    4);
+
+            placeholders.put("KEY", keyOf("anna"));
+            peers.remove("anna").kill();
+            shell("rm -r anna");
+            follow("Restored data directory");
+            awaitVotes(cluster, keyOf("anna"), 4);
+
+            peers.remove("anna").kill();
+            follow("Moved data directory");
+            awaitVotes(cluster, keyOf("usb/anna"), 4);
+
+            List<String> replacement = commands("Stolen node key");
+            execute(replacement.subList(0, replacement.size() - 1));
+            awaitVotes(cluster, keyOf("anna-2"), 5);
+            execute(replacement.get(replacement.size() - 1));
+            Patience.until(
+                    "the old peer may stop",
+                    () -> status("usb/anna").path("exit").path("state").asText().equals("done"));
+            peers.remove("usb/anna").kill();
+
+            placeholders.put("KEY", keyOf("anna-2"));
+            peers.remove("anna-2").kill();
+            follow("Lost node key");
+            awaitVotes(cluster, keyOf("anna-3"), 4);
+
+            placeholders.put("KEY", keyOf("anna-3"));
+            peers.remove("anna-3").kill();
+            follow("Gone for good");
+            execute("kindling peer --data anna-3");
+            Patience.until(
+                    "the removed peer knows it",
+                    () -> status("anna-3").path("membership").has("refusal"));
+            follow("Removed member");
+            Patience.until("the peer is a member again", () -> {
+                JsonNode membership = status("anna-3").path("membership");
+                return !membership.has("refusal")
+                        && membership.path("role").asText().equals("member");
+            });
+
+            cluster.makesNewBlocksFinal(1);
+            assertThat(cluster.story()).doesNotContain("guilty-validator", "finality-conflict");
+        }
+    }
+
+    private JsonNode status(String data) throws IOException {
+        return Kindling.api(folder.resolve(data)).read("/v1/status");
+    }
+
+    private String keyOf(String data) throws IOException {
+        return status(data).path("membership").path("key").asText();
+    }
+
+    /** Waits until the first peer counts so many validators, and has a vote that this one has signed from now on. */
+    private static void awaitVotes(ValidatorCluster cluster, String key, int validators) throws IOException {
+        long laterHeight = cluster.height(1) + LATELY_BLOCKS;
+        Patience.until(key + " votes as one of " + validators, () -> {
+            JsonNode finality = cluster.finality(1);
+            return finality.path("final").path("height").asLong() >= laterHeight
+                    && finality.path("validatorCount").asInt() == validators
+                    && finality.path("validators").findParents("validator").stream()
+                            .anyMatch(one -> one.path("validator").asText().equals(key)
+                                    && one.path("votedLately").asBoolean());
+        });
+    }
+
     private ValidatorCluster cluster() throws Exception {
         ValidatorCluster cluster = ValidatorCluster.of(2, folder, "--slot", "1s");
         cluster.makesNewBlocksFinal(1);
@@ -137,6 +233,10 @@ final class RecoveryPageIT {
     private void follow(String section) throws Exception {
         List<String> commands = commands(section);
         assertThat(commands).as("commands of section %s", section).isNotEmpty();
+        execute(commands);
+    }
+
+    private void execute(List<String> commands) throws Exception {
         for (String command : commands) {
             execute(command);
         }
@@ -147,8 +247,8 @@ final class RecoveryPageIT {
         boolean isInSection = false;
         boolean isCode = false;
         for (String line : Files.readAllLines(PAGE)) {
-            if (line.startsWith("## ")) {
-                isInSection = line.equals("## " + section);
+            if (line.startsWith("##")) {
+                isInSection = line.endsWith("# " + section);
             } else if (line.startsWith("```")) {
                 isCode = line.equals("```sh");
             } else if (isInSection && isCode) {
@@ -174,6 +274,8 @@ final class RecoveryPageIT {
             assertThat(said.exitCode()).as("%s: %s", line, said.err()).isZero();
             if (line.startsWith("kindling wallet new")) {
                 placeholders.put("ADDRESS", said.out().strip());
+            } else if (line.startsWith("kindling invite create")) {
+                placeholders.put("kindling:…", said.out().strip());
             }
         }
     }

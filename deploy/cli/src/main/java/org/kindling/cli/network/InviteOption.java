@@ -24,8 +24,8 @@ final class InviteOption {
             names = "--invite",
             paramLabel = "N",
             converter = Uses.class,
-            description = "With --profile private or community: also print an invitation for N members, valid for 7"
-                    + " days. They find the first peer through --tracker.")
+            description =
+                    "With --profile private or community: also print an invitation for N members. It is valid for as many blocks as 7 days have, and does not age while no blocks are made. They find the first peer through --tracker.")
     private @Nullable Integer uses;
 
     @Option(
@@ -69,9 +69,20 @@ final class InviteOption {
         if (uses == null || trackers == null) {
             return Optional.empty();
         }
-        Height last = Height.of(1 + LIFETIME.toMillis() / network.blockIntervalMillis());
+        Height last = lastBlock(network);
         List<String> urls = trackers.stream().map(InviteOption::url).toList();
         return Optional.of(new GenesisInvitation(uses, last, "").of(network, founder, urls));
+    }
+
+    /** The last block in which the invitation can be used. */
+    static Height lastBlock(NetworkSpec network) {
+        return Height.of(1 + LIFETIME.toMillis() / network.blockIntervalMillis());
+    }
+
+    /** Says how long the invitation is valid. */
+    static String lifetime(NetworkSpec network) {
+        return "valid up to block " + lastBlock(network).value() + ": about " + LIFETIME.toDays()
+                + " days of making blocks; it does not age while no blocks are made";
     }
 
     private static String url(String text) {

@@ -27,6 +27,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -202,7 +203,8 @@ final class NetworkCreateCommand implements Runnable {
     private void print(NetworkSpec network, Keys keys, Optional<String> invitation) {
         if (printer.isJson()) {
             ObjectNode shape = json(network, keys);
-            invitation.ifPresent(text -> shape.put("invitation", text));
+            invitation.ifPresent(text -> shape.put("invitation", text)
+                    .put("invitationLastBlock", InviteOption.lastBlock(network).value()));
             printer.json(shape);
             return;
         }
@@ -212,7 +214,8 @@ final class NetworkCreateCommand implements Runnable {
                 + " units");
         for (int i = 0; i < keys.validators().size(); i++) {
             printer.line("validator " + StakeNetwork.keyFile(out, i + 1) + "  "
-                    + text(keys.validators().get(i)) + "  has staked " + StakeNetwork.STAKE_UNITS + " units");
+                    + text(keys.validators().get(i))
+                    + (profile.hasMembers() ? "  appointed" : "  has staked " + StakeNetwork.STAKE_UNITS + " units"));
         }
         for (int i = 0; i < keys.operators().size(); i++) {
             printer.line("operator  " + StakeNetwork.operatorFile(out, i + 1) + "  "
@@ -222,7 +225,10 @@ final class NetworkCreateCommand implements Runnable {
         if (devAccounts > 0) {
             printer.line("dev       " + devAccounts + " accounts with public keys, each owns " + DEV_UNITS + " units");
         }
-        invitation.ifPresent(text -> printer.line("invite    kindling peer --join " + text + " --data DIR"));
+        invitation.ifPresent(text -> {
+            printer.line("invite    kindling peer --join " + text + " --data DIR");
+            printer.line("          " + InviteOption.lifetime(network));
+        });
         printer.line("");
         printNextSteps(network, printer);
     }
@@ -257,6 +263,11 @@ final class NetworkCreateCommand implements Runnable {
             printer.line("give each operator one of the operator files; if too many validators are lost for good, "
                     + voters.needed() + " of " + voters.keys().size()
                     + " operators together can recover the network: kindling network go-on");
+            if (network.membership().access() == MembershipRules.Access.COMMUNITY) {
+                printer.line(
+                        "only members write here, so make each operator one: kindling member promote FILE --role member --data DIR --admin-key "
+                                + ShellWord.of(out.resolve(FOUNDER_FILE)));
+            }
         }
     }
 

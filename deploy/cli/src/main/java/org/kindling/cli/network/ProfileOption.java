@@ -109,6 +109,10 @@ final class ProfileOption {
         for (int i = 2; i <= count; i++) {
             lines.add("admin     " + keyFile(folder, i) + "  keep it elsewhere: it can replace a lost administrator");
         }
+        if (hasMembers()) {
+            lines.add("peers     " + folder.resolve(NetworkFiles.FOUNDERS_FILE) + "  keep it secret: admits "
+                    + FOUNDING_PEERS + " peers that start with --network, up to block " + FOUNDING_BLOCKS);
+        }
         return lines;
     }
 

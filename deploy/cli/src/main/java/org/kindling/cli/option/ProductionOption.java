@@ -16,7 +16,9 @@ import org.kindling.cli.wallet.ValidatorKey;
 import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.SignerRecord;
+import org.kindling.peer.shell.disk.NodeKeyFile;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Mixin;
@@ -41,8 +43,7 @@ public final class ProductionOption {
     @Option(
             names = "--take-over",
             description =
-                    "With --validator: confirm that no other peer signs with the same key, and that no peer has later blocks"
-                            + " than this one can find. Otherwise stake is lost or a second history begins.")
+                    "For a validator: confirm that no other peer signs with the same key, and that no peer has later blocks than this one can find. Otherwise the key is punished or a second history begins.")
     private boolean isTakingOver;
 
     @Option(
@@ -54,6 +55,15 @@ public final class ProductionOption {
 
     /** Opens the key of the validator, if one is given; the caller closes it. */
     public Optional<ValidatorKey> openKey() {
+        if (validator != null
+                && (NodeKeyFile.isNamed(validator)
+                        || Files.isDirectory(validator)
+                                && Files.exists(NodeKeyFile.in(validator).path()))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--validator takes a wallet, and '" + validator
+                            + "' is the key of a peer; leave --validator out: a peer that administrators have appointed votes with its own key");
+        }
         return validator == null ? Optional.empty() : Optional.of(ValidatorKey.open(validator, passphrase));
     }
 
@@ -63,19 +73,12 @@ public final class ProductionOption {
     }
 
     public PeerOptions addTo(PeerOptions plain, Optional<ValidatorKey> key) {
-        if (isTakingOver && key.isEmpty()) {
-            throw new CommandFailed(ExitCode.USAGE, "--take-over needs the key of a validator; add --validator FILE");
-        }
-        if (rewardTo != null && !isMining && key.isEmpty()) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--reward-to needs a peer that makes blocks; add --mine or --validator FILE");
-        }
         PeerOptions options = isMining ? plain.mining() : plain;
         if (key.isPresent()) {
             options = options.validating(key.get().key());
         }
         if (validator != null) {
-            options = options.recordingSignaturesIn(signerRecord(validator));
+            options = options.recordingSignaturesIn(Production.signerRecordOf(validator));
         }
         if (isTakingOver) {
             options = options.takingOver();
@@ -85,12 +88,21 @@ public final class ProductionOption {
 
     /** Rejects a way of making blocks that the network does not support, and names the one it does. */
     public void requireSupported(NetworkSpec rules) {
+        boolean areAppointed = rules.membership().isOn();
+        if (isTakingOver && validator == null && !areAppointed) {
+            throw new CommandFailed(ExitCode.USAGE, "--take-over needs the key of a validator; add --validator FILE");
+        }
+        if (rewardTo != null && !isMining && validator == null && !areAppointed) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--reward-to needs a peer that makes blocks; add --mine or --validator FILE");
+        }
         if (isMining && Consensus.of(rules) == Consensus.STAKE) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "network '" + rules.name()
-                            + "' uses proof of stake, which has no miners; leave out --mine, and make blocks"
-                            + " with --validator FILE, a key with a stake");
+                    "network '" + rules.name() + "' uses proof of stake, which has no miners; leave out --mine"
+                            + (areAppointed
+                                    ? "; its administrators appoint the validators"
+                                    : ", and make blocks with --validator FILE, a key with a stake"));
         }
         if (validator != null && !rules.voting().isOn()) {
             throw new CommandFailed(
@@ -108,10 +120,6 @@ public final class ProductionOption {
         if (rewardTo != null) {
             WalletCommand.parse(rules.addressPrefix(), rewardTo);
         }
-    }
-
-    private static Path signerRecord(Path wallet) {
-        return wallet.resolveSibling(wallet.getFileName() + ".peer");
     }
 
     /**
@@ -138,7 +146,7 @@ public final class ProductionOption {
 
     private static Optional<String> lastFolder(Path wallet) {
         try {
-            return SignerRecord.read(signerRecord(wallet)).map(SignerRecord::folder);
+            return SignerRecord.read(Production.signerRecordOf(wallet)).map(SignerRecord::folder);
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -148,15 +156,17 @@ public final class ProductionOption {
      * Describes the peer's part in making blocks in one line, or in two where miners and validators differ.
      *
      * @param data the peer's data directory
+     * @param isKeyMissing whether the directory has voted with a key that was not given at this start
      */
-    public String describe(NetworkSpec rules, PeerView.OwnValidator status, Path data) {
+    public String describe(NetworkSpec rules, PeerView.OwnValidator status, Path data, boolean isKeyMissing) {
+        String voting = isKeyMissing
+                ? "validator no, its key is missing; see kindling status --data " + ShellWord.of(data)
+                : describeValidator(rules, status, data);
         if (Consensus.of(rules) == Consensus.STAKE) {
-            return describeValidator(rules, status, data);
+            return voting;
         }
         String mining = "mining    " + (isMining ? "yes" : "no; enable it with --mine");
-        return rules.voting().isOn()
-                ? mining + System.lineSeparator() + describeValidator(rules, status, data)
-                : mining;
+        return rules.voting().isOn() ? mining + System.lineSeparator() + voting : mining;
     }
 
     private String describeValidator(NetworkSpec rules, PeerView.OwnValidator status, Path data) {
@@ -171,7 +181,8 @@ public final class ProductionOption {
         }
         String line = "validator " + status.key().hex();
         if (!status.stake().isZero()) {
-            return line + "  " + percent(status.share()) + " of the stake"
+            return line + "  " + percent(status.share())
+                    + (rules.membership().isOn() ? " of the votes" : " of the stake")
                     + (status.historyWait() == PeerView.HistoryWait.NONE
                             ? ""
                             : "; signs nothing yet, see kindling status --data " + ShellWord.of(data));
@@ -189,6 +200,14 @@ public final class ProductionOption {
     }
 
     private String whyIdle(NetworkSpec rules, PeerView.OwnValidator status, String key, String peer) {
+        if (rules.membership().isOn()) {
+            return status.isGuilty()
+                    ? "it was proven to have voted twice, so it " + idle(rules)
+                            + " any more; an administrator can appoint another key"
+                    : "it is not appointed, so it " + idle(rules) + otherNetwork(rules)
+                            + "; an administrator appoints it with: kindling member promote "
+                            + status.key().hex() + " --role validator --data DIR --admin-key FILE";
+        }
         String unstake = "kindling wallet unstake " + key + " all" + peer;
         if (status.isGuilty()) {
             return "it was proven to have voted twice, so it " + idle(rules) + " any more"

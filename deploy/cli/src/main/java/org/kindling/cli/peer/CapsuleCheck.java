@@ -47,7 +47,7 @@ final class CapsuleCheck {
         List<Way> ways = test(capsule, doors, out);
         List<Complaint> complaints = new ArrayList<>();
         if (ways.stream().noneMatch(Way::works)) {
-            complaints.add(complaint(ways, out));
+            complaints.add(complaint(capsule, ways, out));
         }
         return new DoctorReport(
                 lines(capsule, doors, ways),
@@ -58,7 +58,7 @@ final class CapsuleCheck {
                         .put("network", capsule.network().hex()));
     }
 
-    private static Complaint complaint(List<Way> ways, WayOut out) {
+    private static Complaint complaint(Capsule capsule, List<Way> ways, WayOut out) {
         if (!ways.isEmpty() && !out.isProxied() && !hasNetwork()) {
             return new Complaint(
                     Reason.NO_NETWORK_CONNECTION,
@@ -70,7 +70,9 @@ final class CapsuleCheck {
                 ways.isEmpty()
                         ? "the capsule names no tracker and no peer"
                         : "nothing in the capsule leads into the network",
-                "ask a member of the network for a new capsule; any running peer creates one: kindling capsule --data DIR");
+                capsule.invitation().isPresent()
+                        ? "ask an administrator of the network for a new invitation: kindling invite create"
+                        : "ask a member of the network for a new capsule; any running peer creates one: kindling capsule --data DIR");
     }
 
     /** Whether an interface other than loopback is up. */

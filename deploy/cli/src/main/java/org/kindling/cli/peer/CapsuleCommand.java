@@ -68,7 +68,7 @@ public final class CapsuleCommand implements Runnable {
         if (isQr && printer.isJson()) {
             throw new CommandFailed(ExitCode.USAGE, "--qr and --json cannot be combined; leave one of them out");
         }
-        requireOpenNetwork();
+        requireReadableByAll();
         if (zone != null) {
             printZone(printer, zone);
             return;
@@ -92,12 +92,16 @@ public final class CapsuleCommand implements Runnable {
     }
 
     /** Rationale: members of a private network cannot admit others, and a capsule without invitation leads nowhere. */
-    private void requireOpenNetwork() {
+    private void requireReadableByAll() {
         JsonNode rules = peer.ask(client -> client.read("/v1/network")).path("membership");
         if (rules.path("access").asText().equals("private")) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "this network is private; an administrator invites new members with: kindling invite create");
+        }
+        if (rules.path("access").asText().equals("community")) {
+            printer.message(
+                    "a capsule lets a peer read this network; to write, it needs an invitation: kindling invite create");
         }
     }
 

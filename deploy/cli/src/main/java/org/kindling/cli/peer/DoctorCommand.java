@@ -112,6 +112,9 @@ public final class DoctorCommand implements Runnable {
     }
 
     private static void print(DoctorReport doctorReport, Printer printer) {
+        doctorReport.complaints().stream()
+                .filter(DoctorReport.Complaint::isUrgent)
+                .forEach(complaint -> complaint.print(printer));
         doctorReport.lines().forEach(printer::line);
         printer.line("");
         printer.table(
@@ -125,10 +128,9 @@ public final class DoctorCommand implements Runnable {
                     doctorReport.ways().stream().anyMatch(way -> way.standing().equals(DoctorReport.Way.FAILS));
             printer.line(isFailing ? "no problems: what fails is not needed now" : "no problems");
         }
-        for (DoctorReport.Complaint complaint : doctorReport.complaints()) {
-            printer.line("! " + complaint.words());
-            printer.line("  " + complaint.remedy());
-        }
+        doctorReport.complaints().stream()
+                .filter(complaint -> !complaint.isUrgent())
+                .forEach(complaint -> complaint.print(printer));
     }
 
     private static ObjectNode json(DoctorReport doctorReport) {

@@ -2,6 +2,7 @@ package org.kindling.cli.peer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import org.kindling.cli.Printer;
 
 /**
  * Result of a diagnosis.
@@ -40,10 +41,22 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
      *
      * @param remedy what to do about it
      */
-    record Complaint(Reason reason, String words, String remedy) {}
+    record Complaint(Reason reason, String words, String remedy) {
+        /** Whether most other problems follow from it, so that it is printed before everything else. */
+        boolean isUrgent() {
+            return reason == Reason.VALIDATOR_KEY_MISSING || reason == Reason.NOT_A_MEMBER;
+        }
+
+        void print(Printer printer) {
+            printer.line("! " + words);
+            printer.line("  " + remedy);
+        }
+    }
 
     /** The kinds of problems; {@code --json} prints their {@link org.kindling.protocol.Slug}. */
     enum Reason {
+        /** The data directory has voted, and its peer was started without that key. */
+        VALIDATOR_KEY_MISSING,
         STORAGE_FAILED,
         /** Older transactions and account histories are not found until the index is complete. */
         HISTORY_INCOMPLETE,

@@ -42,7 +42,8 @@ public final class Invitation {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "'" + text
-                            + "' does not contain a capsule; create one on a running peer with: kindling capsule --data DIR",
+                            + "' does not contain a capsule; create one on a running peer with: kindling capsule --data DIR"
+                            + " or, in a private network, with: kindling invite create",
                     e);
         } catch (AccessDeniedException e) {
             throw new CommandFailed(ExitCode.USAGE, "'" + text + "' cannot be read: " + Await.reason(e), e);

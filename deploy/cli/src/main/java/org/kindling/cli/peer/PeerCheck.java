@@ -100,6 +100,31 @@ final class PeerCheck {
         return failures;
     }
 
+    private static boolean isPrivate(JsonNode status) {
+        return status.path("membership").path("access").asText().equals("private");
+    }
+
+    /** Problems that are said first, because most others follow from them. */
+    static List<Complaint> urgent(JsonNode status) {
+        List<Complaint> complaints = new ArrayList<>();
+        JsonNode key = status.path("missingKey");
+        if (!key.isMissingNode()) {
+            complaints.add(new Complaint(
+                    Reason.VALIDATOR_KEY_MISSING,
+                    key.path("words").asText(),
+                    key.path("remedy").asText()));
+        }
+        JsonNode membership = status.path("membership");
+        if (membership.has("refusal")) {
+            complaints.add(new Complaint(
+                    Reason.NOT_A_MEMBER,
+                    "this peer is no member of the network: "
+                            + membership.path("words").asText(),
+                    membership.path("remedy").asText()));
+        }
+        return complaints;
+    }
+
     /** Problems of the disk and the data directory. */
     private static List<Complaint> dataComplaints(JsonNode status) {
         List<Complaint> complaints = new ArrayList<>();
@@ -128,19 +153,15 @@ final class PeerCheck {
     }
 
     private static List<Complaint> complaints(JsonNode status, boolean isReady, Remedies remedies) {
-        List<Complaint> complaints = dataComplaints(status);
+        List<Complaint> complaints = urgent(status);
+        complaints.addAll(dataComplaints(status));
         int known = status.path("discovery").path("known").asInt();
         boolean isAlone = status.path("links").asInt() == 0;
-        JsonNode membership = status.path("membership");
-        if (membership.has("refusal")) {
+        boolean isRefused = status.path("membership").has("refusal");
+        if (isAlone && !isRefused) {
             complaints.add(new Complaint(
-                    Reason.NOT_A_MEMBER,
-                    "it is no member of the network: "
-                            + membership.path("words").asText(),
-                    membership.path("remedy").asText()));
-        } else if (isAlone) {
-            complaints.add(new Complaint(Reason.ISOLATED, solitude(known), remedies.againstSolitude(known)));
-        } else if (!isReady && !status.has("pause")) {
+                    Reason.ISOLATED, solitude(known), remedies.againstSolitude(known, isPrivate(status))));
+        } else if (!isReady && !isRefused && !status.has("pause")) {
             complaints.add(new Complaint(Reason.NOT_READY, "it is not ready yet", "wait: kindling status --ready"));
         }
         JsonNode pause = status.path("pause");

@@ -305,6 +305,7 @@ public final class PeerCommand implements Runnable {
         Optional<Capsule> capsule = isPrivate(peer) ? Optional.empty() : capsule(peer, printer);
         capsule.flatMap(invitation -> Invitation.warning(invitation.text())).ifPresent(printer::message);
         PeerView.OwnValidator status = ownValidator(peer);
+        Optional<JsonObject> missingKey = missingKey(peer);
         if (isJson) {
             JsonObject shape = new JsonObject()
                     .put("node", peer.node().node().hex())
@@ -318,6 +319,7 @@ public final class PeerCommand implements Runnable {
             }
             shape.put("trackers", new JsonArray(trackersOf));
             capsule.ifPresent(invitation -> shape.put("capsule", invitation.text()));
+            missingKey.ifPresent(missing -> shape.put("missingKey", missing));
             printer.line(shape.encodePrettily());
             return;
         }
@@ -329,11 +331,20 @@ public final class PeerCommand implements Runnable {
                 + data.resolve("api.token") + ")");
         printer.line("trackers  "
                 + (trackersOf.isEmpty() ? "none; add one with --tracker URL" : String.join(", ", trackersOf)));
-        printer.line(production.describe(peer.node().spec(), status, data));
-        if (isPrivate(peer)) {
+        printer.line(production.describe(peer.node().spec(), status, data, missingKey.isPresent()));
+        boolean hasMembers = peer.node().spec().membership().isOn();
+        if (hasMembers) {
             printer.line("invite    kindling invite create --data " + ShellWord.of(data) + " --admin-key FILE");
         }
-        capsule.ifPresent(invitation -> printer.line("invite    " + invitation(invitation)));
+        capsule.ifPresent(
+                invitation -> printer.line((hasMembers ? "read only " : "invite    ") + invitation(invitation)));
+    }
+
+    private static Optional<JsonObject> missingKey(RunningPeer peer) {
+        return peer.node()
+                .absentKey()
+                .flatMap(absent ->
+                        Await.result(peer.node().ask(absent::json), "the peer does not report its validator"));
     }
 
     private static boolean isPrivate(RunningPeer peer) {

@@ -52,7 +52,7 @@ record Remedies(
     }
 
     /** @param known how many others it knows of */
-    String againstSolitude(int known) {
+    String againstSolitude(int known, boolean isPrivate) {
         if (isProxyTrouble) {
             return "the proxy " + proxy.orElseThrow() + " does not answer; see that it runs and that --proxy names it";
         }
@@ -61,7 +61,11 @@ record Remedies(
                     + "; check its URL, or bring a fresh invitation: --join CAPSULE";
         }
         if (known > 0) {
-            return "it keeps trying; if nobody comes back, ask a member for a fresh invitation: --join CAPSULE";
+            return "it keeps trying; if no peer comes back, ask " + (isPrivate ? "an administrator" : "a member")
+                    + " for a fresh invitation: --join CAPSULE";
+        }
+        if (isPrivate) {
+            return "if it is the first, invite others: kindling invite create --data DIR --admin-key FILE; if not, bring an invitation of an administrator: --join INVITATION";
         }
         if (isTracked) {
             return "if it is the first, invite others: kindling capsule --data DIR; if not, bring an invitation: --join CAPSULE";

@@ -102,6 +102,7 @@ public final class StatusCommand implements Runnable {
         JsonNode head = status.path("head");
         List<String> endpoints = new ArrayList<>();
         status.path("endpoints").forEach(endpoint -> endpoints.add(endpoint.asText()));
+        PeerCheck.urgent(status).forEach(complaint -> complaint.print(printer));
         printer.line("network   " + network.path("name").asText() + "  "
                 + network.path("id").asText());
         printer.line("node      " + status.path("node").asText()
@@ -154,7 +155,8 @@ public final class StatusCommand implements Runnable {
         JsonNode validator = status.path("validator");
         if (!validator.isMissingNode()) {
             printer.line("validator " + validator.path("words").asText() + ", with "
-                    + ProductionOption.percent(validator.path("share").asDouble()) + " of the stake");
+                    + ProductionOption.percent(validator.path("share").asDouble())
+                    + (status.has("membership") ? " of the votes" : " of the stake"));
         }
         JsonNode membership = status.path("membership");
         if (!membership.isMissingNode()) {
@@ -168,8 +170,7 @@ public final class StatusCommand implements Runnable {
 
     private static String membership(JsonNode membership) {
         if (membership.has("refusal")) {
-            return "no: " + membership.path("words").asText() + "; "
-                    + membership.path("remedy").asText();
+            return "no: " + membership.path("words").asText();
         }
         String role = membership.path("role").asText();
         return role.equals("none") ? membership.path("invited").asBoolean() ? "joining" : "no" : "yes, as " + role;

@@ -95,11 +95,12 @@ final class ProductionOptionTest {
         ProductionOption own = CommandLine.populateCommand(new ProductionOption(), "--validator", key("village"));
         ProductionOption otherKey = CommandLine.populateCommand(new ProductionOption(), "--validator", key("town"));
 
-        assertThat(own.describe(village, standing(1_000, 0.25), folder)).contains("25 % of the stake");
-        assertThat(own.describe(village, standing(0, 0), folder))
+        assertThat(own.describe(village, standing(1_000, 0.25), folder, false)).contains("25 % of the stake");
+        assertThat(own.describe(village, standing(0, 0), folder, false))
                 .contains("it has no stake", "kindling wallet stake " + key("village"))
                 .doesNotContain("another network");
-        assertThat(otherKey.describe(village, standing(0, 0), folder)).contains("belongs to another network, 'town'");
+        assertThat(otherKey.describe(village, standing(0, 0), folder, false))
+                .contains("belongs to another network, 'town'");
     }
 
     @Test
@@ -107,13 +108,13 @@ final class ProductionOptionTest {
         NetworkSpec village = NetworkFiles.read(folder.resolve("village"));
         ProductionOption own = CommandLine.populateCommand(new ProductionOption(), "--validator", key("village"));
 
-        assertThat(own.describe(village, idle(1_000, false), folder))
+        assertThat(own.describe(village, idle(1_000, false), folder, false))
                 .contains(
                         "continued without it",
                         "1000 units",
                         "wallet unstake " + key("village") + " all",
                         "to stake them again");
-        assertThat(own.describe(village, idle(1_000, true), folder))
+        assertThat(own.describe(village, idle(1_000, true), folder, false))
                 .contains("voted twice", "wallet unstake")
                 .doesNotContain("wallet stake");
     }

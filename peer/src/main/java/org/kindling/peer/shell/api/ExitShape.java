@@ -3,6 +3,7 @@ package org.kindling.peer.shell.api;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.AbsentKey;
 import org.kindling.protocol.Slug;
 
 /** How long a validator that has withdrawn its stake must still vote, as JSON. */
@@ -11,9 +12,21 @@ final class ExitShape {
 
     private ExitShape() {}
 
-    /** For the validator of this peer; empty if it has a stake, or never had one. */
-    static Optional<JsonObject> own(PeerView view) {
-        return view.hasBeenValidator() ? of(view, view.exit(view.ownValidator().key())) : Optional.empty();
+    /**
+     * For the validator of this peer; empty if it has a stake, or never had one.
+     *
+     * @param absent the key that has voted here, if that is not the present one
+     */
+    static Optional<JsonObject> own(PeerView view, Optional<AbsentKey> absent) {
+        PeerView.Exit own = view.exit(view.ownValidator().key());
+        boolean isOtherKeyNeeded = absent.isPresent()
+                && absent.get()
+                        .key()
+                        .map(view::exit)
+                        .filter(exit -> exit.stage() == PeerView.Exit.Stage.DONE)
+                        .isEmpty();
+        boolean isMisleading = own.stage() == PeerView.Exit.Stage.DONE && isOtherKeyNeeded;
+        return view.hasBeenValidator() && !isMisleading ? of(view, own) : Optional.empty();
     }
 
     /** Empty while the validator has a stake. */
@@ -32,14 +45,19 @@ final class ExitShape {
     }
 
     private static String words(PeerView view, PeerView.Exit exit) {
+        boolean isAppointed = view.spec().membership().isOn();
+        String leaves = isAppointed ? "is no longer appointed" : "has taken back its stake";
         return switch (exit.stage()) {
-            case STAYS -> "has a stake";
+            case STAYS -> isAppointed ? "is appointed" : "has a stake";
             case NEEDED ->
-                "has taken back its stake and must stay online for about " + seconds(exit) + " s more"
+                leaves + " and must stay online for about " + seconds(exit) + " s more"
                         + (view.finality().isStalled() ? " after blocks become final again" : "")
                         + ": until then its votes are needed to make blocks final";
             case LAST ->
-                "has taken back its stake, but no other validator has one: it must stay online until another one has";
+                leaves
+                        + (isAppointed
+                                ? ", but no other validator is: it must stay online until another one is appointed"
+                                : ", but no other validator has one: it must stay online until another one has");
             case DONE -> "has left: its votes are not needed any more, and its peer may stop";
         };
     }

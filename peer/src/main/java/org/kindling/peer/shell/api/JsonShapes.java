@@ -9,7 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.AbsentKey;
 import org.kindling.peer.shell.DuplicateNode;
+import org.kindling.peer.shell.NoMember;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
@@ -68,12 +70,14 @@ final class JsonShapes {
                 .put("gossipDropped", vitals.gossipDropped())
                 .put("strangersRefused", vitals.strangersRefused());
         if (view.spec().membership().isOn()) {
-            shape.put("membership", MemberShape.own(view));
+            shape.put("membership", membership(view));
         }
         OwnValidatorShape.of(view).ifPresent(validator -> shape.put("validator", validator));
         LoadShape.of(view, vitals).ifPresent(load -> shape.put("load", load));
         PauseShape.of(view).ifPresent(pause -> shape.put("pause", pause));
-        ExitShape.own(view).ifPresent(exit -> shape.put("exit", exit));
+        Optional<AbsentKey> absent = peer.absentKey();
+        absent.flatMap(key -> key.json(view)).ifPresent(key -> shape.put("missingKey", key));
+        ExitShape.own(view, absent).ifPresent(exit -> shape.put("exit", exit));
         peer.duplicateNodeSeen().ifPresent(at -> shape.put("duplicateNode", duplicateNode(at)));
         vitals.storageFailure().ifPresent(failure -> shape.put("storageFailure", storageFailure(failure)));
         peer.diskHealth()
@@ -81,6 +85,15 @@ final class JsonShapes {
                                 "index",
                                 DiskShape.index(disk.index(), view.head().height()))
                         .put("repairs", DiskShape.repairs(disk.reports())));
+        return shape;
+    }
+
+    private static JsonObject membership(PeerView view) {
+        JsonObject shape = MemberShape.own(view)
+                .put("access", Slug.of(view.spec().membership().access()))
+                .put("key", view.self().content().key().hex());
+        NoMember.of(view)
+                .ifPresent(refused -> shape.put("words", refused.words()).put("remedy", refused.remedy()));
         return shape;
     }
 

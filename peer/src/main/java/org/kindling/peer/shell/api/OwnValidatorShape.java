@@ -15,10 +15,14 @@ final class OwnValidatorShape {
                 "another process votes with the same key",
                 "stop the other copy for good, then start this peer again with --take-over"),
         CLOCK_OFF("the clock of this machine differs from its neighbours'", "set the clock right"),
-        SIGNED_AHEAD("it has already voted for that time because its clock was wrong", "wait, or stake on another key"),
+        SIGNED_AHEAD(
+                "it has already voted for that time because its clock was wrong",
+                "wait, or stake on another key",
+                "wait, or have an administrator appoint another peer: kindling member promote KEY --role validator"),
         GUILTY_VALIDATOR(
-                "its key was proven to have signed two contradicting votes, which costs half of the stake",
-                "withdraw the rest with kindling wallet unstake, then stake on a new key"),
+                "its key was proven to have signed two contradicting votes",
+                "half of its stake is lost; withdraw the rest with kindling wallet unstake, then stake on a new key",
+                "this key never votes again; have an administrator appoint a peer with a new key (kindling invite create --role validator), then remove this one (kindling member revoke)"),
         HISTORY_NEEDS_LINK(
                 "its data directory does not know what the key has signed, and there is no link to a peer that could tell",
                 "connect it to the network with --join CAPSULE or --tracker URL; it then continues by itself. If no other"
@@ -41,7 +45,15 @@ final class OwnValidatorShape {
         private final String text;
         private final String remedy;
 
+        /** The remedy in a network that appoints its validators. */
+        private final String remedyIfAppointed;
+
         Obstacle(String text, String remedy) {
+            this(text, remedy, remedy);
+        }
+
+        Obstacle(String text, String remedy, String remedyIfAppointed) {
+            this.remedyIfAppointed = remedyIfAppointed;
             this.text = text;
             this.remedy = remedy;
         }
@@ -78,7 +90,8 @@ final class OwnValidatorShape {
         }
         JsonObject shape = new JsonObject().put("key", own.key().hex()).put("share", own.share());
         return Optional.of(Obstacle.of(own)
-                .map(obstacle -> silent(shape, obstacle, own.silentUntilMillis()))
+                .map(obstacle -> silent(shape, obstacle, own.silentUntilMillis())
+                        .put("remedy", view.spec().membership().isOn() ? obstacle.remedyIfAppointed : obstacle.remedy))
                 .orElseGet(() -> shape.put("votes", true).put("words", "votes")));
     }
 
@@ -90,7 +103,6 @@ final class OwnValidatorShape {
         }
         return shape.put("votes", false)
                 .put("words", "does not vote" + until + ": " + obstacle.text)
-                .put("remedy", obstacle.remedy)
                 .put("reason", Slug.of(obstacle));
     }
 }

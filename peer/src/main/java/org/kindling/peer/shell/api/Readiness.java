@@ -1,16 +1,19 @@
 package org.kindling.peer.shell.api;
 
 import io.vertx.core.Future;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.NoMember;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.tracker.gate.Problem;
 
 /**
  * Whether this peer can serve its ledger: disk writes succeed, the chain is caught up and does not pause, and there is
- * a link, or a reason to work without one. Trackers play no part.
+ * a link, or a reason to work without one. Trackers play no part. In a private network it is also a member.
  *
  * <p>A peer may work without a link if it knows no other peer, or if it has blocks and found no link for half a minute.
  *
@@ -57,18 +60,34 @@ final class Readiness {
     }
 
     private record Observation(
-            PeerView.Sync sync, boolean hasBlocks, int links, int known, Optional<String> pausedUntil) {
+            PeerView.Sync sync,
+            boolean hasBlocks,
+            int links,
+            int known,
+            Optional<String> pausedUntil,
+            Optional<NoMember> shutOut) {
         static Observation of(PeerView view) {
             return new Observation(
                     view.sync(),
                     !view.head().height().isGenesis(),
                     view.links().size(),
                     view.neighbourhood().known(),
-                    PauseShape.until(view));
+                    PauseShape.until(view),
+                    NoMember.of(view).filter(refused -> isShutOut(view)));
+        }
+
+        /** Everyone may read a community network, and a private one keeps the links of a validator that it counts. */
+        private static boolean isShutOut(PeerView view) {
+            boolean isCounted = view.exit(view.ownValidator().key()).stage() != PeerView.Exit.Stage.DONE;
+            return view.spec().membership().isPrivate() && (view.links().isEmpty() || !isCounted);
         }
     }
 
     private void require(Observation observed) {
+        observed.shutOut().ifPresent(refused -> {
+            throw new RequestRejected(
+                    Problem.unavailable(refused.text()).because(refused.fault().slug(), Map.of()));
+        });
         PeerView.Sync sync = observed.sync();
         if (!peer.vitals().isStorageFine()) {
             throw ApiError.STORAGE_FAILED.rejection("the disk refuses to write; see the peer's log");

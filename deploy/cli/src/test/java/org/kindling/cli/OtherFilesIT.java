@@ -1,0 +1,120 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.kindling.cli.ClubFixture.succeed;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.disk.PeerFolder;
+
+/** Commands touch only what they create. */
+final class OtherFilesIT {
+    @TempDir
+    private Path folder;
+
+    private Path mine(String name) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, "mine");
+    }
+
+    @Test
+    void copiesLeaveNeighboursWithSimilarNamesAndNothingElse() throws Exception {
+        List<Path> neighbours = List.of(mine("copy.new/a"), mine("net.new"), mine("net.ledger/a"), mine("other.new/a"));
+        try (ClubFixture club = new ClubFixture(folder, "open")) {
+            club.startValidator();
+            club.stop("me");
+
+            succeed("backup", "--data", club.path("me"), club.path("copy"));
+            succeed("network", "export", "--data", club.path("me"), club.path("net"));
+            succeed("network", "import", club.path("net"), "--data", club.path("other"));
+        }
+
+        assertThat(neighbours).allSatisfy(file -> assertThat(file).hasContent("mine"));
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder(
+                        "club", "me", "copy", "copy.new", "net", "net.new", "net.ledger", "other", "other.new");
+    }
+
+    @Test
+    void aValidatorLeavesOtherFilesBesideItsWallet() throws Exception {
+        List<Path> neighbours = List.of(mine("club/validator-1.wallet.peer"), mine("club/validator-1.wallet.peer.new"));
+
+        try (ClubFixture club = new ClubFixture(folder, "open")) {
+            club.startValidator();
+        }
+
+        assertThat(neighbours).allSatisfy(file -> assertThat(file).hasContent("mine"));
+    }
+
+    @Test
+    void aCapsuleFileReplacesAFileOnlyOnRequest() throws Exception {
+        Path file = mine("net.capsule");
+        try (ClubFixture club = new ClubFixture(folder, "open")) {
+            String api = club.startValidator().apiUrl();
+
+            assertThat(CommandOutput.by("capsule", "--api", api, "--file", file.toString())
+                            .err())
+                    .contains("--overwrite");
+            assertThat(file).hasContent("mine");
+            succeed("capsule", "--api", api, "--file", file.toString(), "--overwrite");
+            assertThat(Files.size(file)).isGreaterThan("mine".length());
+        }
+    }
+
+    @Test
+    void reportsAndManualPagesReplaceNothing() throws Exception {
+        List<Path> files = List.of(mine("runs.csv"), mine("kindling-peer.1"));
+
+        assertThat(CommandOutput.by("compare", "--out", folder.toString()).err())
+                .contains("runs.csv", "--overwrite");
+        assertThat(CommandOutput.by("man-pages", folder.toString()).err()).contains("kindling-peer.1", "--overwrite");
+
+        assertThat(files).allSatisfy(file -> assertThat(file).hasContent("mine"));
+        assertThat(folder.toFile().list()).hasSize(2);
+    }
+
+    @Test
+    void aNetworkIsCreatedWithAllItsFilesOrNone() throws Exception {
+        Path taken = mine("founders.capsule");
+
+        CommandOutput output =
+                CommandOutput.by("network", "create", "club", "--profile", "private", "--out", folder.toString());
+
+        assertThat(output.err()).contains(taken + "' already exists");
+        assertThat(folder.toFile().list()).containsExactly("founders.capsule");
+    }
+
+    @Test
+    void aNewPassphraseLeavesTheFileBesideTheWallet() throws Exception {
+        Path neighbour = mine("my.wallet.new");
+        Path wallet = folder.resolve("my.wallet");
+        succeed("wallet", "new", wallet.toString());
+
+        succeed(
+                "wallet",
+                "passphrase",
+                wallet.toString(),
+                "--new-passphrase-file",
+                Files.writeString(folder.resolve("words"), "a long passphrase").toString());
+
+        assertThat(neighbour).hasContent("mine");
+    }
+
+    @Test
+    void aPeerRefusesADirectoryInWhichItWouldChangeFilesOfTheUser() throws Exception {
+        for (Path file : List.of(mine("a/lock"), mine("b/snapshots"))) {
+            Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwx------"));
+
+            assertThatThrownBy(() -> PeerFolder.open(file.getParent(), report -> {}))
+                    .hasMessageContaining("move it away");
+            assertThat(file).hasContent("mine");
+        }
+    }
+}

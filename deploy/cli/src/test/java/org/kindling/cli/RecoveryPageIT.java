@@ -14,8 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.tracker.Patience;
 
@@ -119,10 +117,18 @@ final class RecoveryPageIT {
         }
     }
 
+    @Test
+    void communityNetwork() throws Exception {
+        appointedValidators("community");
+    }
+
+    @Test
+    void privateNetwork() throws Exception {
+        appointedValidators("private");
+    }
+
     /** One network goes through all sections, because starting one takes longer than most of them. */
-    @ParameterizedTest
-    @ValueSource(strings = {"community", "private"})
-    void appointedValidators(String profile) throws Exception {
+    private void appointedValidators(String profile) throws Exception {
         try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", profile)) {
             String invite = "kindling invite create --data peer-1 --admin-key village/founder.wallet";
             cluster.makesNewBlocksFinal(1);

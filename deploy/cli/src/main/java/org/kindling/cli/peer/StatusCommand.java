@@ -109,7 +109,7 @@ public final class StatusCommand implements Runnable {
                 + (endpoints.isEmpty() ? "" : "  at " + String.join(", ", endpoints)));
         printer.line("height    " + head.path("height").asLong() + "  "
                 + head.path("id").asText());
-        printFinality(status.path("finality"), printer);
+        printFinality(status.path("finality"), status.path("membership").has("refusal") && isIsolated(status), printer);
         printer.line("newest    " + newest(head));
         JsonNode pause = status.path("pause");
         if (!pause.isMissingNode()) {
@@ -176,7 +176,8 @@ public final class StatusCommand implements Runnable {
         return role.equals("none") ? membership.path("invited").asBoolean() ? "joining" : "no" : "yes, as " + role;
     }
 
-    private static void printFinality(JsonNode finality, Printer printer) {
+    /** @param isShutOut whether the peer receives no votes as no member, which says nothing about the validators */
+    private static void printFinality(JsonNode finality, boolean isShutOut, Printer printer) {
         String state = finality.path("state").asText();
         JsonNode last = finality.path("final");
         printer.line("final     "
@@ -184,7 +185,7 @@ public final class StatusCommand implements Runnable {
                         ? "none, this network has no validators"
                         : last.path("height").asLong() + "  "
                                 + last.path("block").asText()));
-        if (UNHEALTHY_FINALITY.contains(state)) {
+        if (UNHEALTHY_FINALITY.contains(state) && !(isShutOut && state.equals("stalled"))) {
             printer.line(state + ": " + finality.path("words").asText());
         }
     }

@@ -73,13 +73,7 @@ final class Readiness {
                     view.links().size(),
                     view.neighbourhood().known(),
                     PauseShape.until(view),
-                    NoMember.of(view).filter(refused -> isShutOut(view)));
-        }
-
-        /** Everyone may read a community network, and a private one keeps the links of a validator that it counts. */
-        private static boolean isShutOut(PeerView view) {
-            boolean isCounted = view.exit(view.ownValidator().key()).stage() != PeerView.Exit.Stage.DONE;
-            return view.spec().membership().isPrivate() && (view.links().isEmpty() || !isCounted);
+                    NoMember.of(view).filter(refused -> view.spec().membership().isPrivate()));
         }
     }
 

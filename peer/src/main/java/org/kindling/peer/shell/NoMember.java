@@ -27,7 +27,11 @@ public record NoMember(Fault fault, String words, String remedy) {
         }
         return new NoMember(
                 fault,
-                fault == Fault.NOT_A_MEMBER ? "it has no invitation" : "it has " + fault.text(),
+                switch (fault) {
+                    case NOT_A_MEMBER -> "it has no invitation";
+                    case APPROVALS_MISSING -> "too few of the present administrators have approved its invitation";
+                    default -> "it has " + fault.text();
+                },
                 "ask an administrator for a new invitation (kindling invite create), and start this peer again with --join INVITATION");
     }
 

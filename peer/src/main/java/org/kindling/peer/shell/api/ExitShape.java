@@ -4,7 +4,9 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.AbsentKey;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.ledger.Amount;
 
 /** How long a validator that has withdrawn its stake must still vote, as JSON. */
 final class ExitShape {
@@ -18,7 +20,9 @@ final class ExitShape {
      * @param absent the key that has voted here, if that is not the present one
      */
     static Optional<JsonObject> own(PeerView view, Optional<AbsentKey> absent) {
-        PeerView.Exit own = view.exit(view.ownValidator().key());
+        PeerView.Exit own = isShutOut(view)
+                ? new PeerView.Exit(PeerView.Exit.Stage.DONE, Amount.ZERO, 0)
+                : view.exit(view.ownValidator().key());
         boolean isOtherKeyNeeded = absent.isPresent()
                 && absent.get()
                         .key()
@@ -27,6 +31,12 @@ final class ExitShape {
                         .isEmpty();
         boolean isMisleading = own.stage() == PeerView.Exit.Stage.DONE && isOtherKeyNeeded;
         return view.hasBeenValidator() && !isMisleading ? of(view, own) : Optional.empty();
+    }
+
+    /** Whether members have said that the ledger no longer counts this peer; its own ledger never gets that far. */
+    static boolean isShutOut(PeerView view) {
+        return view.spec().membership().isPrivate()
+                && view.membership().refusal().equals(Optional.of(Fault.NOT_A_MEMBER));
     }
 
     /** Empty while the validator has a stake. */

@@ -82,10 +82,10 @@ final class OwnValidatorShape {
         }
     }
 
-    /** Empty if its key has no stake and was not proven guilty. */
+    /** Empty if its key has no stake and was not proven guilty, or if the network has removed it. */
     static Optional<JsonObject> of(PeerView view) {
         PeerView.OwnValidator own = view.ownValidator();
-        if (own.stake().isZero() && !own.isGuilty()) {
+        if (own.stake().isZero() && !own.isGuilty() || ExitShape.isShutOut(view)) {
             return Optional.empty();
         }
         JsonObject shape = new JsonObject().put("key", own.key().hex()).put("share", own.share());

@@ -103,7 +103,7 @@ paths:
   /v1/txs/{id}:
     get:
       operationId: transaction
-      summary: "Status of a transaction: pending, in a block (with the status of that block), or dropped (submitted here, but no longer valid)"
+      summary: "Status of a transaction: pending, in a block (with the status of that block), or dropped (submitted here, and void for good or replaced)"
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: "^[0-9a-f]{64}$"}}
       responses:

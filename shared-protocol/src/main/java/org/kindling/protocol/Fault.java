@@ -164,7 +164,8 @@ public enum Fault {
             case RECORD_FORGED, RECORD_EXPIRED, RECORD_TOO_LONG_LIVED -> "check the clocks of both machines";
             case INVITATION_USED_UP, INVITATION_EXPIRED, INVITATION_WITHDRAWN ->
                 "ask an administrator of the network for a new invitation";
-            case NOT_A_MEMBER -> "ask an administrator of the network for an invitation";
+            case NOT_A_MEMBER ->
+                "ask an administrator of the network for an invitation or, after a removal, to readmit this key";
             case ALREADY_A_MEMBER -> "a removed member returns if an administrator promotes it again";
             case NONCE_GAP -> "send the transactions of a wallet in the order of their nonces, from its next nonce on";
             case REPLACED_TOO_OFTEN -> "pay a fee, or wait until it is in a block";

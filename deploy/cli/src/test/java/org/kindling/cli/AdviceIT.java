@@ -152,6 +152,22 @@ final class AdviceIT {
     }
 
     @Test
+    void theWalletOfAnAppointedValidatorIsNotToldToUnstake() throws Exception {
+        try (ClubFixture club = new ClubFixture(folder, "community")) {
+            club.startValidator();
+            String wallet = club.path("club/validator-1.wallet");
+
+            assertThat(ClubFixture.succeed("wallet", "balance", wallet, "--data", club.path("me"))
+                            .err())
+                    .doesNotContain("stake");
+            assertThat(CommandOutput.by("wallet", "withdraw", wallet, "--data", club.path("me"))
+                            .err())
+                    .contains("kindling member promote")
+                    .doesNotContain("wallet unstake");
+        }
+    }
+
+    @Test
     void aNewClubIsToldHowLongItsInvitationLastsAndNothingOfStakes() {
         String said = ClubFixture.succeed(
                         "network",

@@ -1,6 +1,7 @@
 package org.kindling.cli.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
@@ -76,12 +78,25 @@ public final class StakeTransactions {
         return validator == null ? "" : " --on " + validator;
     }
 
-    /** The wallet's stake on the validator, as the API reports it. */
+    /** The wallet's stake on the validator, as the API reports it; fails in a network that has no staking. */
     JsonNode holding() {
+        if (peer.ask(StakeTransactions::areAppointed)) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "this network has no staking; its administrators appoint and remove validators: kindling member promote, kindling member revoke");
+        }
         return peer.ask(client -> client.read("/v1/stakes/"
                 + Address.of(key().publicKey())
                         .text(client.read("/v1/network").path("addressPrefix").asText())
                 + "/" + validator().hex()));
+    }
+
+    static boolean areAppointed(ApiClient client) throws IOException {
+        return !client.read("/v1/network")
+                .path("membership")
+                .path("access")
+                .asText("open")
+                .equals("open");
     }
 
     /**

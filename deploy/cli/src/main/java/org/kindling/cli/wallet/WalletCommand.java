@@ -101,7 +101,7 @@ public final class WalletCommand {
         }
         printer.line(account.path("balance").asText());
         stake.map(holding -> holding.path("staked").asLong())
-                .filter(units -> units > 0)
+                .filter(units -> units > 0 && !peer.ask(StakeTransactions::areAppointed))
                 .ifPresent(units -> printer.message(
                         "and " + units + " units staked on its own key; unstake them with 'kindling wallet unstake'"));
         if (stake.isPresent()) {
@@ -118,10 +118,13 @@ public final class WalletCommand {
             return Optional.of("its validator " + running.path("words").asText() + "; "
                     + running.path("remedy").asText());
         }
-        return holding.path("isGuilty").asBoolean()
-                ? Optional.of("half of the stake on its own key is lost: the key was proven to have signed two"
-                        + " contradicting votes")
-                : Optional.empty();
+        if (!holding.path("isGuilty").asBoolean()) {
+            return Optional.empty();
+        }
+        return Optional.of((StakeTransactions.areAppointed(client)
+                        ? "its own key never votes again"
+                        : "half of the stake on its own key is lost")
+                + ": the key was proven to have signed two contradicting votes");
     }
 
     /** Empty in a network without validators, and for an address, whose public key is unknown. */

@@ -43,8 +43,11 @@ final class PaymentLoad {
     static final int BATCH = 500;
 
     private static final int SAMPLES = 500;
-    private static final Set<String> FULL =
-            Set.of(Fault.TOO_MANY_PENDING.slug(), Fault.MEMPOOL_FULL.slug(), Fault.NONCE_TOO_FAR.slug());
+    private static final Set<String> FULL = Set.of(
+            Fault.TOO_MANY_PENDING.slug(),
+            Fault.MEMPOOL_FULL.slug(),
+            Fault.NONCE_TOO_FAR.slug(),
+            Fault.NONCE_GAP.slug());
     private static final long FEE = 1;
     private static final Height EXPIRY = Height.of(500_000);
 

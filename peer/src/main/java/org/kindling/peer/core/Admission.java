@@ -27,12 +27,12 @@ import org.kindling.protocol.message.MessageKind;
 /**
  * Decides who may use a link of a private network, and for what. In other networks every link is proven.
  *
- * <p>A link is <em>proven</em> while the ledger lists the remote end, counts a validator key that it runs with, or would
- * admit it with its credential.
+ * <p>A link is <em>proven</em> while the ledger lists the remote end, counts a validator key that it runs with, or
+ * would admit it with its credential.
  *
- * <p>A peer whose ledger is old cannot know all members. It accepts an <em>unproven</em> link in order to ask for blocks,
- * and gives it nothing. The link ends as soon as it has served: if the blocks prove the remote end, the next dial
- * succeeds.
+ * <p>A peer whose ledger is old cannot know all members. It accepts an <em>unproven</em> link in order to ask for
+ * blocks, and gives it nothing. The link ends as soon as it has served: if the blocks prove the remote end, the next
+ * dial succeeds.
  *
  * <p>A former member is told why it is refused. A stranger gets no answer.
  */

@@ -406,6 +406,7 @@ final class BlockHandler {
                 }
             }
         }
+        components.gossip.forgetAllBut(components.mempool::contains);
         components.gossip.announceAgain(waitingAgain, components.out);
     }
 

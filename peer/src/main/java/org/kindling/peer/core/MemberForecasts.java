@@ -1,7 +1,5 @@
 package org.kindling.peer.core;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,13 +128,12 @@ final class MemberForecasts {
         roles.set(key, role, before.sequence() + 1);
 
         Electorate electorate = components.chain.votesInBlocks().voters();
-        List<PublicKey> running = Stream.concat(electorate.keys().stream(), roles.validators.stream())
-                .distinct()
-                .filter(validator -> runs(validator, nowMillis))
-                .toList();
         List<PublicKey> absent = Stream.concat(electorate.keys().stream(), roles.validators.stream())
                 .distinct()
-                .filter(validator -> !running.contains(validator))
+                .filter(validator -> !runs(validator, nowMillis))
+                .toList();
+        List<PublicKey> running = electorate.keys().stream()
+                .filter(validator -> !absent.contains(validator))
                 .toList();
         boolean changesValidators = wasValidator != roles.validators.contains(key);
         Optional<Forecast.Objection> objection = isWaiting
@@ -203,19 +200,16 @@ final class MemberForecasts {
         private long admins = Members.admins(ledger::account);
 
         Roles() {
-            List<MemberChange.Content> decisions = new ArrayList<>();
             for (Transaction waiting : components.mempool.list(components.mempool.size())) {
                 PublicKey sender = waiting.body().sender();
-                if (waiting.body().payload() instanceof Payload.ChangeMember change) {
-                    decisions.add(change.change().content());
-                } else if (waiting.body().payload() instanceof Payload.Join join
+                if (waiting.body().payload() instanceof Payload.Join join
                         && !status(sender).isKnown()) {
                     set(sender, Optional.of(join.credential().grant().content().role()), 0);
                 }
             }
-            decisions.sort(Comparator.comparingLong(MemberChange.Content::sequence));
-            for (MemberChange.Content decision : decisions) {
-                if (status(decision.member()).sequence() == decision.sequence()) {
+            for (Transaction waiting : components.mempool.decisions(components.chain.state(), ledger.nextHeight())) {
+                if (waiting.body().payload() instanceof Payload.ChangeMember change) {
+                    MemberChange.Content decision = change.change().content();
                     set(decision.member(), decision.role(), decision.sequence() + 1);
                 }
             }

@@ -15,7 +15,6 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Slot;
@@ -26,8 +25,8 @@ import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.message.Message;
 
 /**
- * The membership of this peer: joins with its invitation, makes blocks while its node key is a validator, and knows when
- * it is no member.
+ * The membership of this peer: joins with its invitation, makes blocks while its node key is a validator, and knows
+ * when it is no member.
  */
 final class MemberHandler {
     private static final long CHECK_MILLIS = 1_000;
@@ -55,8 +54,8 @@ final class MemberHandler {
     private long nextCheckMillis;
 
     /**
-     * The word of another peer that this one is no member. Rationale: the own ledger may never learn it, because no member
-     * sends it another block.
+     * The word of another peer that this one is no member. Rationale: the own ledger may never learn it, because no
+     * member sends it another block.
      *
      * @param status of this peer in its own ledger at that time
      */
@@ -76,8 +75,8 @@ final class MemberHandler {
     // ------------------------------------------------------------------ what other peers say
 
     /**
-     * Notes the reason with which a link ends. While other members are linked, only a member is believed, and only if no
-     * blocks become final here.
+     * Notes the reason with which a link ends. While other members are linked, only a member is believed, and only if
+     * no blocks become final here.
      */
     void turnedAway(LinkId link, Fault reason, long nowMillis) {
         boolean isProven = admission.isProven(link);
@@ -91,7 +90,7 @@ final class MemberHandler {
         }
     }
 
-    /** Forgets a notice once its sender treats this peer as a member; that of an unproven sender, once any member does. */
+    /** Forgets a notice once its sender treats this peer as a member; if that was unproven, once any member does. */
     void heard(LinkId link, Message message) {
         if (notice.isPresent() && Admission.isForMembers(message)) {
             notice = notice.filter(told -> !admission.keyOf(link).equals(Optional.of(told.from()))
@@ -149,7 +148,7 @@ final class MemberHandler {
         return credential.flatMap(held -> ledger.joinFault(self, held)).filter(fault -> !ledger.isOld(nowMillis));
     }
 
-    /** Makes blocks and votes with the node key exactly while the ledger counts it; called after each new block, too. */
+    /** Makes blocks and votes with the node key exactly while the ledger counts it. */
     void followAppointment() {
         if (!spec.membership().isOn() || !validator.equals(self) || ConsensusKind.of(spec) != ConsensusKind.STAKE) {
             return;
@@ -174,21 +173,32 @@ final class MemberHandler {
                 return;
             }
         }
-        Height next = ledger.nextHeight();
-        if (joining.filter(pending -> !next.isAbove(pending.body().expiry())).isPresent()) {
+        if (transactions.isAnyUndecided() || isJoinWaiting()) {
             return;
         }
+        Address address = Address.of(self);
         Transaction join = new TransactionBody(
                         spec.id(),
                         spec.branch(),
                         self,
-                        ledger.account(Address.of(self)).nonce(),
+                        components.own.nextNonce(address, ledger.account(address), components.mempool),
                         Amount.ZERO,
-                        next.plus(EXPIRY_BLOCKS),
+                        ledger.nextHeight().plus(EXPIRY_BLOCKS),
                         new Payload.Join(shown))
                 .sign(components.setup.key());
         joining = Optional.of(join);
         transactions.recovered(List.of(join));
+    }
+
+    /** The mempool may have one of an earlier run, from other peers. */
+    private boolean isJoinWaiting() {
+        boolean isOwnWaiting = joining.filter(
+                        join -> !ledger.nextHeight().isAbove(join.body().expiry()))
+                .flatMap(join -> components.own.waiting(join.id()))
+                .isPresent();
+        return isOwnWaiting
+                || components.mempool.of(Address.of(self)).stream()
+                        .anyMatch(waiting -> waiting.body().payload() instanceof Payload.Join);
     }
 
     private void report(MemberFact fact) {

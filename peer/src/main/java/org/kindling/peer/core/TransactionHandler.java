@@ -46,6 +46,9 @@ final class TransactionHandler {
     private int undecided;
 
     private int unverified;
+    /** Checks of own transactions that were not submitted in this run. */
+    private int checksOfRecovered;
+
     private @Nullable Checkpoint lastFinal;
     private long nextSaveMillis;
     /** Whether the list on disk may name a transaction that is submitted again. */
@@ -85,8 +88,14 @@ final class TransactionHandler {
             }
         }
         if (!open.isEmpty()) {
+            checksOfRecovered++;
             check(Optional.empty(), open);
         }
+    }
+
+    /** Whether an own transaction is on its way to the mempool, so that the next nonce is not known yet. */
+    boolean isAnyUndecided() {
+        return undecided > 0 || checksOfRecovered > 0;
     }
 
     void submitted(Event.Submitted event, long nowMillis) {
@@ -290,6 +299,7 @@ final class TransactionHandler {
     /** @return the fault of the link that sent them, if one was forged */
     Optional<Fault> checked(PendingOperation.CheckGossip operation, TransactionsChecked outcome, long nowMillis) {
         unverified -= operation.transactions().size();
+        checksOfRecovered -= operation.isOurs() ? 1 : 0;
         List<Transaction> accepted = new ArrayList<>();
         Origin origin =
                 operation.isOurs() ? Origin.LOCAL : Origin.of(operation.from().flatMap(this::node));

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
@@ -154,6 +155,12 @@ public final class Gossip {
     public void forgetRemoved(Hash transaction) {
         markNewlyIncluded();
         seen.remove(transaction);
+    }
+
+    /** After a reorganisation, forgets all that have left the mempool: a nonce that another had taken may be free. */
+    public void forgetAllBut(Predicate<Hash> isWaiting) {
+        markNewlyIncluded();
+        seen.retain(isWaiting);
     }
 
     /** Relays checked foreign transactions to the mesh, in one message per link. */

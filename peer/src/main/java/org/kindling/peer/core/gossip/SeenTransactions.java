@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.protocol.BoundedMap;
@@ -87,6 +88,11 @@ final class SeenTransactions {
     void remove(Hash transaction) {
         entries.remove(transaction);
         included.remove(transaction);
+    }
+
+    /** Removes the valid transactions that are in no block and do not match. */
+    void retain(Predicate<Hash> isWaiting) {
+        entries.entrySet().removeIf(entry -> entry.getValue().isValid && !isWaiting.test(entry.getKey()));
     }
 
     boolean isIncluded(Hash transaction) {

@@ -111,7 +111,7 @@ public final class ScenarioRunner {
         }
     }
 
-    /** The failure of the smallest variant that was found to fail, too (delta debugging, Zeller and Hildebrandt 2002). */
+    /** The failure of the smallest variant that was found to fail, too (delta debugging). */
     private static Optional<RunReport> shrunk(Scenario failed, long seed, int peers) {
         Optional<RunReport> smallest = Optional.empty();
         Iterator<Scenario> variants = failed.smaller().iterator();

@@ -95,6 +95,17 @@ class GossipTest {
     }
 
     @Test
+    void afterAReorganisationOnlyWaitingTransactionsStaySeen() {
+        gossip.relay(List.of(payment), NOW, out);
+
+        gossip.forgetAllBut(payment.id()::equals);
+        assertThat(gossip.filterNew(link(0), List.of(payment))).isEmpty();
+
+        gossip.forgetAllBut(any -> false);
+        assertThat(gossip.filterNew(link(0), List.of(payment))).containsExactly(payment);
+    }
+
+    @Test
     void aCopyWithAnotherSignatureIsCheckedToo() {
         connect(3);
         Transaction forged = new Transaction(payment.body(), BlockFixture.BOB.sign(payment.id()));

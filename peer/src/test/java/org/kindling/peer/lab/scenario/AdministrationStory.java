@@ -157,6 +157,14 @@ final class AdministrationStory {
     }
 
     @Test
+    void aJoinDoesNotReplaceWhatItsPeerHasWrittenBefore() {
+        ClubStep invite = new ClubStep(Kind.INVITE_VALIDATOR, 0, 0, /* isAtOnce= */ true);
+
+        assertThat(outcomes(Access.PRIVATE, 1, invite, step(Kind.CUT_OFF, 1)).get("acknowledged"))
+                .isPositive();
+    }
+
+    @Test
     void recordsOfAValidatorThatWasCutOffSurviveItsRestartAndTheHeavierBranch() {
         assertThat(outcomes(Access.PRIVATE, 4, step(Kind.CUT_OFF, 0)).get("acknowledged"))
                 .isGreaterThan(128);

@@ -138,8 +138,8 @@ final class ClubSubmissions implements StepListener {
     }
 
     /**
-     * The first acknowledged transaction that is neither final nor dropped for a true reason. It may wait if it lacks an
-     * earlier nonce, and is excused if its machine has lost its disk or may not link.
+     * The first acknowledged transaction that is neither final nor dropped for a true reason. It may wait if it lacks
+     * an earlier nonce, and is excused if its machine has lost its disk or may not link.
      */
     Optional<String> firstUnsettled(PeerView ledger, Predicate<LabPeer> mayLink) {
         for (; ledger.finality().lastHeight().isAbove(read); read = read.next()) {

@@ -159,9 +159,14 @@ final class AdministrationStory {
     @Test
     void aJoinDoesNotReplaceWhatItsPeerHasWrittenBefore() {
         ClubStep invite = new ClubStep(Kind.INVITE_VALIDATOR, 0, 0, /* isAtOnce= */ true);
+        ClubPlan plan = new ClubPlan(Access.PRIVATE, 1, 2, List.of(invite, step(Kind.CUT_OFF, 1)));
 
-        assertThat(outcomes(Access.PRIVATE, 1, invite, step(Kind.CUT_OFF, 1)).get("acknowledged"))
-                .isPositive();
+        for (long seed = 1; seed <= 5; seed++) {
+            assertThat(ScenarioAssert.passes(new RandomAdministration(plan), seed, FOUNDERS_MAX)
+                            .figures()
+                            .get("acknowledged"))
+                    .isPositive();
+        }
     }
 
     @Test

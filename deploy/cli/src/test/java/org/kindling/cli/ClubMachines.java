@@ -80,13 +80,13 @@ final class ClubMachines implements AutoCloseable {
             return data.resolveSibling(this + "-backup");
         }
 
-        /** Leaves only the node key. */
+        /** Leaves only the node key and the port, as on a machine with a fixed {@code --listen}. */
         void loseDisk() throws IOException {
-            Path key = NodeKeyFile.in(data).path();
-            byte[] content = Files.readAllBytes(key);
-            setAside();
+            Path lost = setAside();
             PrivateFiles.createFolder(data);
-            NewFile.write(key, content, NewFile.PRIVATE);
+            for (String kept : List.of("node.key", "listen.port")) {
+                Files.move(lost.resolve(kept), data.resolve(kept));
+            }
         }
 
         void restore() throws IOException {
@@ -94,8 +94,8 @@ final class ClubMachines implements AutoCloseable {
             Files.move(backup(), data);
         }
 
-        private void setAside() throws IOException {
-            Files.move(data, Files.createTempDirectory(folder, "lost-").resolve(toString()));
+        private Path setAside() throws IOException {
+            return Files.move(data, Files.createTempDirectory(folder, "lost-").resolve(toString()));
         }
 
         @Override

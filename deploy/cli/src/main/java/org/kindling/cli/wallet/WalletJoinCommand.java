@@ -3,6 +3,7 @@ package org.kindling.cli.wallet;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import org.kindling.cli.Printer;
+import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
@@ -11,8 +12,11 @@ import org.kindling.cli.peer.Invitation;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling wallet join}: makes the owner of a wallet a member, who may write in a community network. */
@@ -50,11 +54,21 @@ final class WalletJoinCommand implements Runnable {
     @Mixin
     private WaitTargetOption waiting;
 
+    @Option(
+            names = "--force",
+            description =
+                    "Join as a validator although no peer is ready to vote with this wallet, even if finality may stop for good.")
+    private boolean isForced;
+
     @Override
     public void run() {
         waiting.requireReachable(peer);
         KeyPair key = passphrase.read(wallet);
-        Payload payload = new Payload.Join(Invitation.invitationIn(invitation).credentialOf(key.publicKey()));
+        Credential credential = Invitation.invitationIn(invitation).credentialOf(key.publicKey());
+        if (credential.grant().content().role() == MemberRole.VALIDATOR) {
+            Appointment.check(key.publicKey(), peer, token, printer, isForced);
+        }
+        Payload payload = new Payload.Join(credential);
         Transaction transaction = peer.ask(client -> price.sign(price.next(client, key), payload));
         TransactionSender.send(transaction, peer, token);
         String id = transaction.id().hex();

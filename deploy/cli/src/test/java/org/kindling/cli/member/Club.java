@@ -59,8 +59,17 @@ final class Club implements AutoCloseable {
 
     /** Invites a member, whose invitation is then in {@code NAME.invitation}, and waits until it has joined. */
     void join(String name) throws IOException {
+        join(name, PeerOptions.in(folder.resolve(name)));
+    }
+
+    /** The same for a peer that runs with this wallet as {@code --validator}. */
+    void joinWithWallet(String name, String wallet) throws IOException {
+        join(name, PeerOptions.in(folder.resolve(name)).validating(WalletFile.read(Path.of(wallet))));
+    }
+
+    private void join(String name, PeerOptions options) throws IOException {
         succeeded(admin("invite", "create", "--name", name, "--save", path(name + ".invitation")));
-        start(name, PeerOptions.in(folder.resolve(name)).invitedBy(Invitation.read(path(name + ".invitation"))));
+        start(name, options.invitedBy(Invitation.read(path(name + ".invitation"))));
         awaitRole(name, "member");
     }
 

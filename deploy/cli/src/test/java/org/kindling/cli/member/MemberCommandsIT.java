@@ -65,6 +65,28 @@ final class MemberCommandsIT {
     }
 
     @Test
+    void aWalletJoinsAsValidatorOnlyOnceAPeerRunsWithIt() throws Exception {
+        try (Club club = new Club(folder)) {
+            String wallet = club.path("anna.wallet");
+            succeeded(CommandOutput.by("wallet", "new", wallet));
+            String invitation = succeeded(club.admin("invite", "create", "--role", "validator"))
+                    .out()
+                    .strip();
+
+            assertThat(refusal(club.at("me", "wallet", "join", wallet, invitation, "--json"), "not-linked"))
+                    .contains("--validator FILE");
+
+            club.joinWithWallet("anna", wallet);
+            club.awaitContact("anna.wallet", "synced");
+            assertThat(succeeded(club.at("me", "wallet", "join", wallet, invitation))
+                            .err())
+                    .contains("then 2 of 2 validators must run");
+            club.awaitRole("anna.wallet", "validator");
+            club.awaitFinality("anna");
+        }
+    }
+
+    @Test
     void anInvitationIsListedUntilItIsWithdrawn() throws Exception {
         try (Club club = new Club(folder)) {
             CommandOutput created = succeeded(club.admin("invite", "create", "--name", "Dora", "--expires", "1h"));

@@ -25,6 +25,7 @@ import org.kindling.tracker.Patience;
 final class RecoveryPageIT {
     private static final Path PAGE = Path.of("../../docs/recovery.md");
     private static final String ME = "me";
+    private static final String INVITE = "kindling invite create --data peer-1 --admin-key village/founder.wallet";
 
     /** A vote counts as recent for four checkpoints. */
     private static final int LATELY_BLOCKS = 4;
@@ -117,32 +118,26 @@ final class RecoveryPageIT {
         }
     }
 
+    /** Copies of a key behave as in a private network, which only adds checks of links. */
     @Test
     void communityNetwork() throws Exception {
-        appointedValidators("community");
-    }
+        try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", "community")) {
+            appointAnna(cluster);
+            Files.createSymbolicLink(folder.resolve(ME), folder.resolve("peer-1"));
 
-    @Test
-    void privateNetwork() throws Exception {
-        appointedValidators("private");
+            replaceValidators(cluster, "anna");
+        }
     }
 
     /** One network goes through all sections, because starting one takes longer than most of them. */
-    private void appointedValidators(String profile) throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", profile)) {
-            String invite = "kindling invite create --data peer-1 --admin-key village/founder.wallet";
-            cluster.makesNewBlocksFinal(1);
-            execute(invite + " --role validator");
-            execute("kindling peer --join kindling:… --data anna");
-            awaitVotes(cluster, keyOf("anna"), 4);
+    @Test
+    void privateNetwork() throws Exception {
+        try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", "private")) {
+            appointAnna(cluster);
             execute("kindling backup --data anna backup/anna");
 
             cluster.kill(2);
-            if (profile.equals("private")) {
-                execute(invite);
-            } else {
-                placeholders.put("kindling:…", capsule(cluster, 1));
-            }
+            execute(INVITE);
             follow("Lost disk");
             awaitVotes(
                     cluster,
@@ -150,7 +145,6 @@ final class RecoveryPageIT {
                             .hex(),
                     4);
 
-            placeholders.put("KEY", keyOf("anna"));
             peers.remove("anna").kill();
             shell("rm -r anna");
             follow("Restored data directory");
@@ -160,37 +154,50 @@ final class RecoveryPageIT {
             follow("Moved data directory");
             awaitVotes(cluster, keyOf("usb/anna"), 4);
 
-            List<String> replacement = commands("Stolen node key");
-            execute(replacement.subList(0, replacement.size() - 1));
-            awaitVotes(cluster, keyOf("anna-2"), 5);
-            execute(replacement.get(replacement.size() - 1));
-            Patience.until(
-                    "the old peer may stop",
-                    () -> status("usb/anna").path("exit").path("state").asText().equals("done"));
-            peers.remove("usb/anna").kill();
-
-            placeholders.put("KEY", keyOf("anna-2"));
-            peers.remove("anna-2").kill();
-            follow("Lost node key");
-            awaitVotes(cluster, keyOf("anna-3"), 4);
-
-            placeholders.put("KEY", keyOf("anna-3"));
-            peers.remove("anna-3").kill();
-            follow("Gone for good");
-            execute("kindling peer --data anna-3");
-            Patience.until(
-                    "the removed peer knows it",
-                    () -> status("anna-3").path("membership").has("refusal"));
-            follow("Removed member");
-            Patience.until("the peer is a member again", () -> {
-                JsonNode membership = status("anna-3").path("membership");
-                return !membership.has("refusal")
-                        && membership.path("role").asText().equals("member");
-            });
-
-            cluster.makesNewBlocksFinal(1);
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "finality-conflict");
+            replaceValidators(cluster, "usb/anna");
         }
+    }
+
+    private void appointAnna(ValidatorCluster cluster) throws Exception {
+        cluster.makesNewBlocksFinal(1);
+        execute(INVITE + " --role validator");
+        execute("kindling peer --join kindling:… --data anna");
+        awaitVotes(cluster, keyOf("anna"), 4);
+    }
+
+    /** @param anna data directory of the appointed validator */
+    private void replaceValidators(ValidatorCluster cluster, String anna) throws Exception {
+        placeholders.put("KEY", keyOf(anna));
+        List<String> replacement = commands("Stolen node key");
+        execute(replacement.subList(0, replacement.size() - 1));
+        awaitVotes(cluster, keyOf("anna-2"), 5);
+        execute(replacement.get(replacement.size() - 1));
+        Patience.until(
+                "the old peer may stop",
+                () -> status(anna).path("exit").path("state").asText().equals("done"));
+        peers.remove(anna).kill();
+
+        placeholders.put("KEY", keyOf("anna-2"));
+        peers.remove("anna-2").kill();
+        follow("Lost node key");
+        awaitVotes(cluster, keyOf("anna-3"), 4);
+
+        placeholders.put("KEY", keyOf("anna-3"));
+        peers.remove("anna-3").kill();
+        follow("Gone for good");
+        execute("kindling peer --data anna-3");
+        Patience.until(
+                "the removed peer knows it",
+                () -> status("anna-3").path("membership").has("refusal"));
+        follow("Removed member");
+        Patience.until("the peer is a member again", () -> {
+            JsonNode membership = status("anna-3").path("membership");
+            return !membership.has("refusal")
+                    && membership.path("role").asText().equals("member");
+        });
+
+        cluster.makesNewBlocksFinal(1);
+        assertThat(cluster.story()).doesNotContain("guilty-validator", "finality-conflict");
     }
 
     private JsonNode status(String data) throws IOException {

@@ -80,13 +80,11 @@ final class ClubMachines implements AutoCloseable {
             return data.resolveSibling(this + "-backup");
         }
 
-        /** Leaves only the node key and the port, as on a machine with a fixed {@code --listen}. */
+        /** Leaves only the node key. */
         void loseDisk() throws IOException {
             Path lost = setAside();
             PrivateFiles.createFolder(data);
-            for (String kept : List.of("node.key", "listen.port")) {
-                Files.move(lost.resolve(kept), data.resolve(kept));
-            }
+            Files.move(lost.resolve("node.key"), data.resolve("node.key"));
         }
 
         void restore() throws IOException {

@@ -90,7 +90,7 @@ final class PeerComponents {
         if (setup.isMining()) {
             producer.start();
         }
-        this.ownRecord = new OwnRecord(setup, localAddress, recoveredState.recordSequence(), roles());
+        this.ownRecord = new OwnRecord(setup, localAddress, recoveredState.recordSequence(), roles(), nowMillis);
     }
 
     private Producer producer(long nowMillis) {

@@ -178,14 +178,9 @@ public final class LabDisk implements Archive {
         simulation.faultCounts().count("disk-restored");
     }
 
-    /**
-     * Replaces the disk of a stopped peer by an empty one. Only the sequence of its record stays, because a simulated
-     * peer keeps its identity.
-     */
+    /** Replaces the disk of a stopped peer by an empty one; the peer keeps its keys. */
     public void lose() {
-        SyncedContent empty = new SyncedContent();
-        empty.sequence = synced.sequence;
-        replace(empty);
+        replace(new SyncedContent());
         simulation.faultCounts().count("disk-lost");
     }
 

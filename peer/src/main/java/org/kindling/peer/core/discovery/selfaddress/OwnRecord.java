@@ -18,6 +18,9 @@ import org.kindling.protocol.identity.Role;
  * <p>A sequence number is on disk before a record with it is sent (INV-001); numbers are reserved in blocks of 100.
  * Rationale: after a crash the peer must never sign a second, different record with a published number, and one write
  * per 100 records is cheaper than one per record.
+ *
+ * <p>Each run starts at least at its Unix time in milliseconds. Rationale: after a lost disk or a restored backup,
+ * trackers and peers would refuse the new records as older than those they have.
  */
 public final class OwnRecord {
     private static final long NUMBERS_PER_RESERVATION = 100;
@@ -38,13 +41,14 @@ public final class OwnRecord {
      * @param recoveredSequence the highest sequence number on disk, or 0
      * @param roles the services offered from the start
      */
-    public OwnRecord(PeerSetup setup, LocalAddress localAddress, long recoveredSequence, List<Role> roles) {
+    public OwnRecord(
+            PeerSetup setup, LocalAddress localAddress, long recoveredSequence, List<Role> roles, long nowMillis) {
         this.setup = setup;
         this.network = setup.spec().announcedId();
         this.localAddress = localAddress;
         this.lifetimeMillis = setup.limits().discovery().recordLifetimeMillis();
-        this.sequence = recoveredSequence;
-        this.reserved = recoveredSequence;
+        this.sequence = Math.max(recoveredSequence, nowMillis);
+        this.reserved = sequence;
         this.roles = List.copyOf(roles);
         this.current = sign(recoveredSequence, 0);
     }

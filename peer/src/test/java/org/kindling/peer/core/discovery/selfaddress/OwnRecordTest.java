@@ -19,9 +19,13 @@ class OwnRecordTest {
     private final OwnRecord own = startedWith(0);
 
     private static OwnRecord startedWith(long recoveredSequence) {
+        return startedWith(recoveredSequence, 0);
+    }
+
+    private static OwnRecord startedWith(long recoveredSequence, long nowMillis) {
         PeerSetup setup = DiscoveryFixture.setup(DiscoveryFixture.peer(0), List.of(), List.of());
         LocalAddress localAddress = new LocalAddress(setup.reachableAt(), setup.openPort());
-        return new OwnRecord(setup, localAddress, recoveredSequence, List.of(Role.FULL));
+        return new OwnRecord(setup, localAddress, recoveredSequence, List.of(Role.FULL), nowMillis);
     }
 
     private Action.Persist reservation() {
@@ -55,6 +59,19 @@ class OwnRecordTest {
 
         assertThat(reservation.entries()).containsExactly(new StoredEntry.RecordSequence(200));
         assertThat(next.current().sequence()).isEqualTo(101);
+    }
+
+    @Test
+    void runWithALostDiskReplacesTheRecordsOfEarlierRuns() {
+        OwnRecord earlier = startedWith(300, 5_000);
+        earlier.wake(5_000, out);
+        earlier.persisted(reservation().token(), 5_000, out);
+
+        OwnRecord later = startedWith(0, 6_000);
+        later.wake(6_000, out);
+        later.persisted(reservation().token(), 6_000, out);
+
+        assertThat(later.current().sequence()).isGreaterThan(earlier.current().sequence());
     }
 
     @Test

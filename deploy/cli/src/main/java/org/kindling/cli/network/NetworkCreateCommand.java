@@ -253,11 +253,11 @@ final class NetworkCreateCommand implements Runnable {
         printer.line("next: kindling tracker");
         printer.line("      kindling peer --network " + ShellWord.of(out) + " --tracker URL --data DIR "
                 + String.join(" ", roles));
-        printInviteStep();
         if (network.voting().founders().size() > 1) {
             printer.line("      and one such peer for each other validator, on its own machine, with its own key file");
             printer.line("      " + quorum(network.voting().founders().size()));
         }
+        printInviteStep();
         Voting.Operators voters = network.voting().operators();
         if (!voters.keys().isEmpty()) {
             printer.line("give each operator one of the operator files; if too many validators are lost for good, "

@@ -154,7 +154,7 @@ public final class LabDisk implements Archive {
         long nanos = simulation.eventQueue().nanos();
         if (recorded != null && nanos >= recordedNanos + RECORD_NANOS) {
             recordedNanos = nanos;
-            recorded = synced.signed;
+            recorded = recorded.and(synced.signed);
         }
     }
 

@@ -183,13 +183,9 @@ final class Admission {
         return remote.claim().carrier().map(Carrier::validator).orElse(remote.key());
     }
 
-    /** One that the ledger has listed, or one with a real invitation that has joined on a branch that lost. */
+    /** One that the ledger has listed, or one that says it was admitted: that may be true on a branch that lost. */
     private boolean isFormerMember(Remote remote) {
-        boolean hasJoinedElsewhere = remote.claim().isMember()
-                && remote.claim().credential().stream()
-                        .flatMap(credential -> credential.grant().approvals().stream())
-                        .anyMatch(approval -> ledger.status(approval.operator()).isKnown());
-        return hasJoinedElsewhere
+        return remote.claim().isMember()
                 || ledger.status(remote.key()).isKnown()
                 || ledger.status(validatorOf(remote)).isKnown();
     }

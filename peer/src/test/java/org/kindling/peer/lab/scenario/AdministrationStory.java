@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.lab.scenario.membership.ClubPlan;
 import org.kindling.peer.lab.scenario.membership.ClubStep;
 import org.kindling.peer.lab.scenario.membership.ClubStep.Kind;
@@ -30,6 +31,14 @@ final class AdministrationStory {
     @Seeds(500)
     @Tag("long")
     void randomAdministrationKeepsAllPromisesWithManySeeds(long seed) {
+        ScenarioAssert.passes(new RandomAdministration(), seed, FOUNDERS_MAX);
+    }
+
+    /** A join that replaced a record; a restart after a restored backup; a member of a branch that lost. */
+    @ParameterizedTest
+    @ValueSource(longs = {88, 305, 355})
+    @Tag("processes")
+    void seedsThatFoundAFault(long seed) {
         ScenarioAssert.passes(new RandomAdministration(), seed, FOUNDERS_MAX);
     }
 

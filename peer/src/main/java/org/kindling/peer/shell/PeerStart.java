@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,15 @@ import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.disk.BackupMark;
 import org.kindling.peer.shell.disk.CredentialFile;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.membership.Credential;
 import org.slf4j.Logger;
@@ -167,10 +172,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
     private Restored restored(OpenFolder openFolder, Endpoint bound, Instant now) throws IOException {
         RecoveredState recovered = recoveredState(openFolder);
         Peer core = new Peer(setup(openFolder, bound), recovered, now);
-        long stored = recovered.headers().stream()
-                .mapToLong(header -> header.height().value())
-                .max()
-                .orElse(0);
+        long stored = highestViable(recovered.headers(), core.view());
         long height = core.view().head().height().value();
         if (stored - height > SIDE_BRANCH_BLOCKS) {
             String loss = "the blocks on disk reach height " + stored + ", but only those up to " + height
@@ -185,8 +187,36 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                     "{} {}; the others are fetched again from other peers",
                     openFolder.node().shortHex(),
                     loss);
+            if (recovered.signatures() == Signatures.ON_DISK
+                    && core.view().presence(openFolder.key().publicKey()).isValidator()
+                    && !options.production().isTakingOver()) {
+                // A node key cannot be left out, so it waits as after a restored backup.
+                core = new Peer(
+                        setup(openFolder, bound), recovered.with(recovered.lastSigned(), Signatures.MISSING), now);
+            }
         }
         return new Restored(core, absentKey(openFolder, core.view()));
+    }
+
+    /**
+     * The highest stored block, apart from branches without the justified checkpoint. Rationale: one that grew during
+     * an outage of finality can be far higher than the chain that has won.
+     *
+     * @param headers parents before their children
+     */
+    private static long highestViable(List<BlockHeader> headers, PeerView view) {
+        Height justified = view.finality().justifiedHeight();
+        Set<Hash> abandoned = new HashSet<>();
+        long highest = 0;
+        for (BlockHeader header : headers) {
+            if (abandoned.contains(header.parent())
+                    || !header.height().isAbove(justified) && !view.isOnBestChain(header.id())) {
+                abandoned.add(header.id());
+            } else {
+                highest = Math.max(highest, header.height().value());
+            }
+        }
+        return highest;
     }
 
     private Optional<AbsentKey> absentKey(OpenFolder openFolder, PeerView view) throws IOException {

@@ -7,18 +7,26 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.boundary.LastFinal;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.core.chain.Genesis;
+import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.peer.shell.disk.PeerFolder;
 import org.kindling.peer.shell.disk.Store;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Seal;
+import org.kindling.protocol.ledger.Voting;
 
 /** A folder whose blocks do not obey the rules of this version, as if another version had written them. */
 final class UnreadableChainIT {
@@ -43,6 +51,33 @@ final class UnreadableChainIT {
         }
     }
 
+    @Test
+    void aValidatorStartsAlthoughAnAbandonedBranchIsHigherThanItsChain() throws Exception {
+        List<KeyPair> founders = StakeChainFixture.keys(1);
+        NetworkSpec spec = StakeChainFixture.spec(Voting.Stall.WAIT, founders);
+        StakeChainFixture abandoned = new StakeChainFixture(spec, founders, PeerNetworkFixture.POOR, 0);
+        StakeChainFixture won = abandoned.fork(Address.of(founders.get(0).publicKey()));
+        for (int i = 0; i < BLOCKS; i++) {
+            abandoned.grow();
+            abandoned.grow();
+            won.grow(founders.toArray(KeyPair[]::new));
+        }
+        Block last = won.blocks().get(BLOCKS / 2);
+        List<StoredEntry> entries = new ArrayList<>();
+        Stream.concat(abandoned.blocks().stream(), won.blocks().stream())
+                .forEach(block -> entries.add(new StoredEntry.CheckedBlock(block)));
+        entries.add(new StoredEntry.FinalCheckpoint(
+                new LastFinal(new Checkpoint(spec.slotAt(last.header().timeMillis()), last.id()), Optional.empty())));
+        persist(spec, entries);
+
+        try (PeerNetworkFixture network = new PeerNetworkFixture()) {
+            PeerNode validator = network.start(PeerOptions.in(folder).of(spec).validating(founders.get(0)));
+
+            assertThat(PeerNetworkFixture.<Boolean>settle(validator.ask(view -> view.isOnBestChain(last.id()))))
+                    .isTrue();
+        }
+    }
+
     private void write(PeerNetworkFixture network) throws Exception {
         BlockHeader parent = Genesis.of(network.spec).block().header();
         MountainRange history = MountainRange.EMPTY.append(parent.id());
@@ -62,11 +97,15 @@ final class UnreadableChainIT {
             history = history.append(parent.id());
             blocks.add(new StoredEntry.CheckedBlock(new Block(parent, List.of())));
         }
+        persist(network.spec, blocks);
+    }
+
+    private void persist(NetworkSpec spec, List<StoredEntry> entries) throws Exception {
         try (PeerFolder opened = PeerFolder.open(folder, report -> {})) {
             opened.nodeKey(new SecureRandom());
             opened.apiToken(new SecureRandom());
-            try (Store store = opened.store(network.spec, Runnable::run)) {
-                store.persist(blocks);
+            try (Store store = opened.store(spec, Runnable::run)) {
+                store.persist(entries);
             }
         }
     }

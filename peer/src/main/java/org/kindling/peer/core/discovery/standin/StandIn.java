@@ -56,6 +56,7 @@ public final class StandIn {
 
     private final NodeId self;
     private final TrackerService mode;
+    private final boolean isPrivate;
     private final Limits.StandIn limits;
     private final long patienceMillis;
     private final Function<Endpoint, String> grouping;
@@ -81,6 +82,7 @@ public final class StandIn {
             TrackerSchedule trackerSchedule) {
         this.self = self;
         this.mode = setup.trackerService();
+        this.isPrivate = setup.spec().membership().isPrivate();
         this.limits = setup.limits().standIn();
         this.patienceMillis =
                 limits.silentIntervals() * setup.limits().discovery().announceMillis();
@@ -180,7 +182,13 @@ public final class StandIn {
     /** Decides whether this peer serves; {@code cause} and {@code state} say why. */
     private boolean decide(long nowMillis, LocalAddress localAddress) {
         if (mode == TrackerService.OFF) {
-            return decided(false, SourceReason.SWITCHED_OFF, "never serves as tracker: switched off by the operator");
+            return decided(
+                    false,
+                    SourceReason.SWITCHED_OFF,
+                    "never serves as tracker: "
+                            + (isPrivate
+                                    ? "the network is private, and a tracker answers everyone"
+                                    : "switched off by the operator"));
         }
         if (localAddress.advertised().isEmpty()) {
             return decided(

@@ -130,6 +130,16 @@ final class AdviceIT {
                 assertThat(lines.get(1)).contains(remedy);
             }
             assertThatThrownBy(() -> bob.client().find("/readyz")).hasMessageContaining(remedy);
+            assertThat(CommandOutput.by(
+                                    "wallet",
+                                    "send",
+                                    club.path("bob"),
+                                    "--notarise",
+                                    club.path("club/network.spec"),
+                                    "--data",
+                                    club.path("bob"))
+                            .err())
+                    .contains(remedy);
 
             club.decide("member", "promote", key, "--role", "member");
             club.until(

@@ -30,6 +30,9 @@ public sealed interface MemberFact extends Fact {
 
     /** This peer does not use its invitation as a validator, because it would never vote with its node key. */
     record JoinPostponed(PublicKey validator) implements MemberFact {
+        public static final String REMEDY =
+                "the invitation appoints the node key: start without --validator, or with an invitation for an ordinary member";
+
         @Override
         public Level level() {
             return Level.WARN;
@@ -37,12 +40,7 @@ public sealed interface MemberFact extends Fact {
 
         @Override
         public Description description() {
-            return Description.of(
-                    "join-postponed",
-                    Field.of("validator", validator.hex()),
-                    Field.of(
-                            "remedy",
-                            "the invitation appoints the node key: start without --validator, or with an invitation for an ordinary member"));
+            return Description.of("join-postponed", Field.of("validator", validator.hex()), Field.of("remedy", REMEDY));
         }
     }
 

@@ -582,9 +582,15 @@ public interface PeerView {
      * @param role as the ledger says; empty if it does not list this peer, and in an open network
      * @param isInvited whether it has an invitation
      * @param refusal why it is no member; empty if it is one or still joins
+     * @param isJoinPostponed whether its invitation appoints its node key, while it runs with another validator key
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    record Membership(Optional<MemberRole> role, boolean isInvited, Optional<Fault> refusal) {}
+    record Membership(Optional<MemberRole> role, boolean isInvited, Optional<Fault> refusal, boolean isJoinPostponed) {
+        /** A peer that joins as soon as it can. */
+        public Membership(Optional<MemberRole> role, boolean isInvited, Optional<Fault> refusal) {
+            this(role, isInvited, refusal, false);
+        }
+    }
 
     /**
      * What the ledger says about the key of a member or of an invitation.

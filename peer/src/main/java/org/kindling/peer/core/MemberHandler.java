@@ -213,7 +213,10 @@ final class MemberHandler {
         Optional<Fault> refusal = reported.flatMap(fact ->
                 fact instanceof MemberFact.NotAdmitted refused ? Optional.of(refused.fault()) : Optional.empty());
         return new PeerView.Membership(
-                ledger.status(self).role().filter(role -> refusal.isEmpty()), credential.isPresent(), refusal);
+                ledger.status(self).role().filter(role -> refusal.isEmpty()),
+                credential.isPresent(),
+                refusal,
+                reported.filter(MemberFact.JoinPostponed.class::isInstance).isPresent());
     }
 
     /** Whether members refuse this peer, so that nothing it accepts can reach the ledger. */

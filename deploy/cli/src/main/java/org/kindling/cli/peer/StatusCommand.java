@@ -173,7 +173,16 @@ public final class StatusCommand implements Runnable {
             return "no: " + membership.path("words").asText();
         }
         String role = membership.path("role").asText();
-        return role.equals("none") ? membership.path("invited").asBoolean() ? "joining" : "no" : "yes, as " + role;
+        if (!role.equals("none")) {
+            return "yes, as " + role;
+        }
+        if (membership.has("postponed")) {
+            return "not yet: " + membership.path("remedy").asText();
+        }
+        if (membership.path("countsAsValidator").asBoolean()) {
+            return "through its validator key, as long as the ledger counts that";
+        }
+        return membership.path("invited").asBoolean() ? "joining" : "no";
     }
 
     /** @param isShutOut whether the peer receives no votes as no member, which says nothing about the validators */

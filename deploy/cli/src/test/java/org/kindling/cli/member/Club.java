@@ -77,7 +77,7 @@ final class Club implements AutoCloseable {
         start(name, PeerOptions.in(folder.resolve(name)));
     }
 
-    private void start(String name, PeerOptions options) {
+    void start(String name, PeerOptions options) {
         running.put(name, RunningPeer.start(facilities, options, RunningPeer.ApiAddress.ANY_LOOPBACK_PORT));
     }
 

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.wallet.WalletFile;
+import org.kindling.peer.shell.PeerOptions;
 import org.kindling.tracker.Patience;
 
 /** The commands of administrators, with running peers. */
@@ -83,6 +85,34 @@ final class MemberCommandsIT {
                     .contains("then 2 of 2 validators must run");
             club.awaitRole("anna.wallet", "validator");
             club.awaitFinality("anna");
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aPeerWithAnotherValidatorKeyDoesNotUseAnInvitationAsValidatorAndSaysWhy() throws Exception {
+        try (Club club = new Club(folder)) {
+            succeeded(CommandOutput.by("wallet", "new", club.path("anna.wallet")));
+            String invitation = succeeded(club.admin("invite", "create", "--role", "validator"))
+                    .out()
+                    .strip();
+
+            club.start(
+                    "anna",
+                    PeerOptions.in(folder.resolve("anna"))
+                            .invitedBy(Invitation.read(invitation))
+                            .validating(WalletFile.read(folder.resolve("anna.wallet"))));
+            Patience.until(
+                    "the join is postponed",
+                    () -> club.read("anna", "/v1/status").path("membership").has("postponed"));
+            assertThat(club.at("anna", "status").out()).contains("start without --validator");
+
+            club.stop("anna");
+            club.start("anna", PeerOptions.in(folder.resolve("anna")).invitedBy(Invitation.read(invitation)));
+            club.awaitRole("anna", "validator");
+            Patience.until(
+                    "it says that it makes blocks",
+                    () -> club.read("anna", "/v1/status").path("mining").asBoolean());
         }
     }
 

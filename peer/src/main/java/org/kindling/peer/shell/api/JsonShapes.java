@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.AbsentKey;
 import org.kindling.peer.shell.DuplicateNode;
@@ -20,6 +21,7 @@ import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -63,7 +65,11 @@ final class JsonShapes {
                 .put("finality", FinalityShape.brief(view))
                 .put("sync", sync(view.sync()))
                 .put("links", view.links().size())
-                .put("mining", vitals.isMining())
+                .put(
+                        "mining",
+                        vitals.isMining()
+                                || view.spec().membership().isOn()
+                                        && view.self().content().roles().contains(Role.PRODUCER))
                 .put("waiting", view.mempoolSize())
                 .put("discovery", discovery(view, peer.connectionFailures()))
                 .put("storage", vitals.isStorageFine() ? "fine" : "refuses to write")
@@ -92,6 +98,13 @@ final class JsonShapes {
         JsonObject shape = MemberShape.own(view)
                 .put("access", Slug.of(view.spec().membership().access()))
                 .put("key", view.self().content().key().hex());
+        boolean isRefused = view.membership().refusal().isPresent();
+        shape.put(
+                "countsAsValidator",
+                !isRefused && view.presence(view.ownValidator().key()).isValidator());
+        if (view.membership().isJoinPostponed()) {
+            shape.put("postponed", true).put("remedy", MemberFact.JoinPostponed.REMEDY);
+        }
         NoMember.of(view)
                 .ifPresent(refused -> shape.put("words", refused.words()).put("remedy", refused.remedy()));
         return shape;

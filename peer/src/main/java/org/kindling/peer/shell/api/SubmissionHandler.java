@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.shell.NoMember;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -130,7 +131,7 @@ final class SubmissionHandler {
                         .orElse(verdict));
     }
 
-    /** Names the waiting transaction or the missing nonce that a refusal is due to. */
+    /** Names the waiting transaction, the missing nonce or the removal that a refusal is due to. */
     private Future<Answer> explained(Transaction transaction, Verdict verdict) {
         Optional<Fault> fault = verdict.refusal();
         if (fault.equals(Optional.of(Fault.CONFLICTING_TRANSACTION))) {
@@ -139,6 +140,13 @@ final class SubmissionHandler {
         if (fault.equals(Optional.of(Fault.NONCE_GAP))) {
             return peer.ask(
                     view -> new Answer.Refused(ApiError.NONCE_GAP.problem(view.nextNonce(transaction.sender()))));
+        }
+        if (fault.equals(Optional.of(Fault.NOT_A_MEMBER))
+                && peer.spec().membership().isPrivate()) {
+            return peer.ask(view -> NoMember.of(view)
+                    .<Answer>map(why ->
+                            new Answer.Refused(new Problem(422, Fault.NOT_A_MEMBER.slug(), "Refused", why.text())))
+                    .orElseGet(() -> answer(transaction, verdict)));
         }
         return Future.succeededFuture(answer(transaction, verdict));
     }

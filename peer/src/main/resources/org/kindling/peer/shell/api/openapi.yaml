@@ -402,7 +402,7 @@ components:
         finality: {$ref: "#/components/schemas/Finality"}
         sync: {$ref: "#/components/schemas/Sync"}
         links: {type: integer, minimum: 0}
-        mining: {type: boolean, description: "whether the peer was told to extend the chain"}
+        mining: {type: boolean, description: "whether the peer was told or appointed to extend the chain"}
         waiting: {type: integer, minimum: 0, description: "transactions in the mempool"}
         discovery: {$ref: "#/components/schemas/Discovery"}
         storage: {type: string, enum: [fine, refuses to write]}
@@ -437,6 +437,8 @@ components:
           properties:
             role: {type: string, enum: [none, member, validator, admin]}
             invited: {type: boolean, description: "whether it has an invitation"}
+            countsAsValidator: {type: boolean, description: "whether the ledger counts the key with which it runs, also for some slots after a removal"}
+            postponed: {type: boolean, description: "present if it does not use its invitation, which appoints its node key, because it runs with another key; see remedy"}
             access: {type: string, enum: [community, private]}
             key: {type: string, pattern: "^[0-9a-f]{64}$", description: "the public key of this peer, by which administrators name it"}
             refusal: {type: string, pattern: "^[a-z-]+$", description: "why it is no member: invitation-used-up, invitation-expired, invitation-withdrawn, not-a-member, …"}

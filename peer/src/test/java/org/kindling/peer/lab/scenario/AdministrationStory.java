@@ -148,6 +148,21 @@ final class AdministrationStory {
         assertThat(outcomes(Access.PRIVATE, 1, steps)).containsEntry("signed", 2.0);
     }
 
+    /** The administrator who invites is appointed while the second validator is off, and the first stops then. */
+    @Test
+    void aReturningValidatorLinksToAMemberThatItCannotKnow() {
+        ClubStep[] steps = {
+            step(Kind.STOP, 1),
+            step(Kind.REPLACE_ADMIN, 0),
+            step(Kind.REPLACE_ADMIN, 0),
+            step(Kind.INVITE_MEMBER, 0),
+            step(Kind.STOP, 0),
+            step(Kind.START, 1)
+        };
+
+        assertThat(outcomes(Access.PRIVATE, 2, steps)).containsEntry("signed", 4.0);
+    }
+
     @Test
     void strangersGetNothingFromAMemberWhoseLedgerIsOld() {
         ClubStep wait = step(Kind.INVITE_ONLY, 0);

@@ -12,7 +12,7 @@ final class ApiErrorTest {
     @ParameterizedTest
     @EnumSource
     void everyReasonIsDocumentedWithItsValues(ApiError error) throws Exception {
-        Problem problem = error.problem("one", "two");
+        Problem problem = error.problem("one", "two", "three");
 
         String row = Files.readAllLines(Path.of("..", "docs", "api.md")).stream()
                 .filter(line -> line.startsWith("| `" + problem.slug() + "` |"))

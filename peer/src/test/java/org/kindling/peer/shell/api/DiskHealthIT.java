@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.disk.PeerFolder;
 
 /** What {@code /v1/status} says about damaged files and an index that cannot be written. */
 final class DiskHealthIT {
@@ -27,6 +29,9 @@ final class DiskHealthIT {
 
     @Test
     void anIndexThatCannotBeWrittenIsReportedAndRecoversWithoutARestart() throws Exception {
+        try (PeerFolder ofAPeer = PeerFolder.open(folder, report -> {})) {
+            ofAPeer.nodeKey(new SecureRandom());
+        }
         Path inTheWay = folder.resolve("index").resolve("transactions.db").resolve("full");
         Files.createDirectories(inTheWay);
         try (ApiFixture peer = ApiFixture.mining(folder)) {

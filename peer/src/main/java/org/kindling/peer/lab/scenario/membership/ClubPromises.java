@@ -55,6 +55,17 @@ final class ClubPromises {
         expect(() -> stall(since));
     }
 
+    /** Waits until the running members are linked to each other, also if no blocks become final. */
+    void expectLinks() {
+        expect(() -> {
+            if (simulation.living().isEmpty()) {
+                return Optional.empty();
+            }
+            PeerView ledger = ledger();
+            return firstOf(machine -> links(machine, other -> club.mayLink(ledger, other), /* ignoresOthers= */ true));
+        });
+    }
+
     private void expect(Supplier<Optional<String>> fault) {
         simulation.runUntil(() -> fault.get().isEmpty(), Slots.of(1), SETTLED_MAX);
         fault.get().ifPresent(broken -> club.run().expect(false, broken));
@@ -74,11 +85,13 @@ final class ClubPromises {
         return appointed.stream().filter(LabPeer::isAlive).count() >= Forecast.needed(appointed.size());
     }
 
-    /** The view of the machine with the latest final checkpoint. */
+    /** The view of the machine with the latest final checkpoint, and of those the heaviest chain. */
     private PeerView ledger() {
         return simulation.living().stream()
                 .map(Club::view)
-                .max(Comparator.comparing(view -> view.finality().last().slot()))
+                .max(Comparator.comparing(
+                                (PeerView view) -> view.finality().last().slot())
+                        .thenComparing(view -> view.head().work()))
                 .orElseThrow();
     }
 
@@ -95,24 +108,29 @@ final class ClubPromises {
         PeerView ledger = ledger();
         Predicate<LabPeer> mayLink = machine -> club.mayLink(ledger, machine);
         return unless(contradictions.validators().isEmpty(), () -> "a validator has contradicted itself")
-                .or(() -> firstOf(machine -> links(machine, mayLink)))
+                .or(() -> firstOf(machine -> links(machine, mayLink, /* ignoresOthers= */ false)))
                 .or(() -> firstOf(machine -> membership(machine, ledger)))
                 .or(() -> firstOf(machine -> mayLink.test(machine) ? votes(machine, ledger) : Optional.empty()))
                 .or(() -> club.submissions().firstUnsettled(ledger, mayLink));
     }
 
     private Optional<String> firstOf(Function<LabPeer, Optional<String>> fault) {
-        return club.machines().stream()
+        return simulation.living().stream()
                 .flatMap(machine -> fault.apply(machine).map(broken -> machine + " " + broken).stream())
                 .findFirst();
     }
 
-    /** A club is so small that each member links to all others. */
-    private Optional<String> links(LabPeer machine, Predicate<LabPeer> mayLink) {
+    /**
+     * A club is so small that each member links to all others.
+     *
+     * @param ignoresOthers whether links to non-members are ignored, since their joins may wait for a validator
+     */
+    private Optional<String> links(LabPeer machine, Predicate<LabPeer> mayLink, boolean ignoresOthers) {
         Set<NodeId> linked =
                 Club.view(machine).links().stream().map(PeerView.Link::node).collect(Collectors.toSet());
-        return club.machines().stream()
+        return simulation.living().stream()
                 .filter(other -> mayLink.test(machine) && !other.equals(machine))
+                .filter(other -> !ignoresOthers || mayLink.test(other))
                 .filter(other -> linked.contains(other.node()) != mayLink.test(other))
                 .map(other -> (mayLink.test(other) ? "has no link to member " : "has a link to outsider ") + other)
                 .findFirst();

@@ -117,6 +117,9 @@ public final class RandomAdministration extends Scenario {
             } else if (isFinalising && !isFault) {
                 promises.expectFinality();
             }
+            if (faults.areOnlyStops() && !run.hasFailed()) {
+                promises.expectLinks();
+            }
             isFinalising = faults.areOnlyStops() && promises.isFinalising();
         }
         if (!run.hasFailed()) {

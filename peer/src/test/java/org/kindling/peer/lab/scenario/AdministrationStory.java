@@ -148,7 +148,7 @@ final class AdministrationStory {
         assertThat(outcomes(Access.PRIVATE, 1, steps)).containsEntry("signed", 2.0);
     }
 
-    /** The administrator who invites is appointed while the second validator is off, and the first stops then. */
+    /** The inviter is appointed while the second validator is off; that one then makes blocks alone for a while. */
     @Test
     void aReturningValidatorLinksToAMemberThatItCannotKnow() {
         ClubStep[] steps = {
@@ -157,10 +157,14 @@ final class AdministrationStory {
             step(Kind.REPLACE_ADMIN, 0),
             step(Kind.INVITE_MEMBER, 0),
             step(Kind.STOP, 0),
+            step(Kind.STOP, 0),
+            step(Kind.START, 1),
             step(Kind.START, 1)
         };
 
-        assertThat(outcomes(Access.PRIVATE, 2, steps)).containsEntry("signed", 4.0);
+        assertThat(outcomes(Access.PRIVATE, 2, steps))
+                .containsEntry("signed", 4.0)
+                .containsEntry("partsAfterLastStep", 1.0);
     }
 
     @Test

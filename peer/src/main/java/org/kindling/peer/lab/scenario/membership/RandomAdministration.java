@@ -119,6 +119,7 @@ public final class RandomAdministration extends Scenario {
             }
             if (faults.areOnlyStops() && !run.hasFailed()) {
                 promises.expectLinks();
+                run.measure("partsAfterLastStep", run.components());
             }
             isFinalising = faults.areOnlyStops() && promises.isFinalising();
         }

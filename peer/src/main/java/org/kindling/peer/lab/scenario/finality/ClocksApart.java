@@ -62,6 +62,8 @@ public final class ClocksApart extends Scenario {
         run.bootstrap(5, 0.5);
         finalityDelays.begin();
         expectProgress(run, simulation.peers(), "paceWithin");
+        // In fewer slots, one run of late blocks alone decides the 95th percentile.
+        simulation.run(Slots.of(SLOTS));
         finalityDelays.report(run, "slots", Slots.of(1), SLOTS_TO_FINAL_MAX);
 
         skewTwoClocks(run, Slots.of(2), "paceBeyond");

@@ -50,6 +50,7 @@ final class ShutdownIT {
         try (Kindling peer =
                 Kindling.start(folder, environment, "peer", "--data", "me", "--network", "village", "--json")) {
             peer.ready();
+            Patience.until("it has opened its index", () -> Files.exists(folder.resolve("me/index/transactions.db")));
         }
 
         assertThat(files()).isEmpty();

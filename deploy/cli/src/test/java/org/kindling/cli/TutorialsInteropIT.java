@@ -113,7 +113,7 @@ final class TutorialsInteropIT {
             Patience.until("the members are validators", () -> members(machines, 3) == 5);
             Patience.until(
                     "their votes count",
-                    () -> ask(machines, 3, "status", "--data", "me").contains("with 25 % of the stake"));
+                    () -> ask(machines, 3, "status", "--data", "me").contains("with 25 % of the votes"));
             // Until the block that appoints them is final, the server's vote is still needed.
             long appointed = height(machines, "/head/height");
             Patience.until("the appointment is final", () -> height(machines, "/finality/final/height") >= appointed);

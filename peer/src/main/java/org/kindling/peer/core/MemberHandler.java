@@ -76,12 +76,16 @@ final class MemberHandler {
 
     /**
      * Notes the reason with which a link ends. While other members are linked, only a member is believed, and only if
-     * no blocks become final here.
+     * no blocks become final here. A validator that makes them final alone believes none: it would know of its removal.
      */
     void turnedAway(LinkId link, Fault reason, long nowMillis) {
+        if (!spec.membership().isPrivate() || !REFUSALS.contains(reason)) {
+            return;
+        }
         boolean isProven = admission.isProven(link);
         boolean isCredible = !hasMemberLink(other -> !other.equals(link)) || isProven && ledger.isOld(nowMillis);
-        if (spec.membership().isPrivate() && REFUSALS.contains(reason) && isCredible) {
+        boolean knowsBetter = components.isSupermajorityAlone() && !ledger.isOld(nowMillis);
+        if (isCredible && !knowsBetter) {
             nextCheckMillis = nowMillis;
             admission
                     .keyOf(link)

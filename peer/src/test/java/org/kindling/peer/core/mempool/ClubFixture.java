@@ -17,7 +17,7 @@ import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 
-/** A network without fees that has two administrators, of whom one suffices, and transactions for it. */
+/** A network without fees in which one of two administrators suffices, and transactions for it. */
 public record ClubFixture(NetworkSpec spec) {
     public static final KeyPair ADMIN = BlockFixture.key("admin");
     public static final KeyPair DEPUTY = BlockFixture.key("deputy");

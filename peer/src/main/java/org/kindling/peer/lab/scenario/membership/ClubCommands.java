@@ -100,7 +100,7 @@ final class ClubCommands {
                     .map(KeyPair::publicKey);
         }
 
-        /** As many administrators as must approve, the first of whom sends; which ones depends on the step. */
+        /** The administrators that approve, chosen by the step; the first one sends the decision. */
         private List<KeyPair> approvers(boolean isCritical) {
             List<KeyPair> admins = new ArrayList<>(admins());
             Collections.rotate(admins, step.place());

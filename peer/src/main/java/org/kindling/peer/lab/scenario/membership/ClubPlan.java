@@ -10,7 +10,7 @@ import org.kindling.protocol.membership.MembershipRules;
  * A network with members, and what happens in it.
  *
  * @param validators the number of founding validators; each runs on a machine whose node key is another key
- * @param admins the number of founding administrators, of whom half must approve critical changes, rounded up
+ * @param admins the number of founding administrators; half of them, rounded up, must approve critical changes
  */
 public record ClubPlan(MembershipRules.Access access, int validators, int admins, List<ClubStep> steps) {
     private static final int VALIDATORS_MAX = 7;

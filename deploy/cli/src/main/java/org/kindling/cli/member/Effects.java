@@ -42,7 +42,7 @@ record Effects(Roster roster, Prediction prediction) {
         }
         if (prediction.role().isEmpty()) {
             openInvitation().ifPresent(lines::add);
-            if (isOwnPeer && roster.isPrivate()) {
+            if (isOwnPeer && roster.isPrivate() && !prediction.keepsLinks()) {
                 lines.add("this is the peer that the command talks to: once removed, it receives no more blocks");
             }
         }

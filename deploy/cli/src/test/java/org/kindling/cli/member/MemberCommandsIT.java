@@ -43,6 +43,7 @@ final class MemberCommandsIT {
                     club.admin("member", "promote", club.path(VALIDATOR), "--role", "admin", "--json"),
                     "last-validator");
             refusal(club.admin("member", "revoke", "founder", "--json"), "carries-validator");
+            assertThat(club.admin("member", "revoke", "founder").err()).doesNotContain("receives no more blocks");
             refusal(club.admin("member", "promote", "founder", "--role", "validator", "--json"), "carries-another-key");
             assertThat(refusal(
                             club.admin("member", "promote", "founder", "--role", "member", "--force", "--json"),

@@ -35,7 +35,7 @@
 
     <!-- What the running system is made of. -->
     <accp.version>2.5.0</accp.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.5.0-jre</guava.version>
     <hazelcast.version>5.7.0</hazelcast.version>
@@ -45,16 +45,16 @@
     <kotlin.version>2.0.21</kotlin.version>
     <logback.version>1.6.6</logback.version>
     <mapdb.version>3.1.0</mapdb.version>
-    <micrometer.version>1.15.5</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <micronaut.version>4.10.26</micronaut.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <slf4j.version>2.0.19</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
-    <vertx.version>5.0.10</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
 
     <!-- What checks it. -->
     <archunit.version>1.5.0</archunit.version>

@@ -61,6 +61,7 @@
     <assertj.version>3.27.7</assertj.version>
     <errorprone.version>2.42.0</errorprone.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <junit.version>5.14.4</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -258,6 +259,11 @@
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <!-- Tests that drive a browser compile against this; what runs them, 200 MB of node, comes only with the profile ui. -->
       <dependency>

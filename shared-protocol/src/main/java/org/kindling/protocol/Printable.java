@@ -1,18 +1,84 @@
 package org.kindling.protocol;
 
+import java.text.Normalizer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Text that a log line, a terminal or a JSON document can show unchanged.
  *
  * <p>Not printable are control characters (C0 and C1, ISO 6429), line and paragraph separators, format characters
  * (which reorder or hide text, Unicode TR 36 §2.5) and unpaired surrogates. Rationale: untrusted text must not end a
- * log line, colour a terminal or make an encoder fail. One rule for all uses, so that text made printable in one place
- * is accepted in every other.
+ * log line, colour a terminal or make an encoder fail.
+ *
+ * <p>{@link #isPrintable} and {@link #of} are part of the wire format and of the ledger's rules, and never change. Text
+ * for people goes through {@link #line} or {@link #lines}, which also keep the format characters that scripts and emoji
+ * need.
  */
 public final class Printable {
     private static final int REPLACEMENT = '?';
     private static final String ELLIPSIS = "…";
 
+    /** Joiners, the Mongolian vowel separator, and the visible signs that Unicode counts as format characters. */
+    private static final String OF_SCRIPTS =
+            "\\u200C\\u200D\\u180E\\u0600-\\u0605\\u06DD\\u070F\\u0890\\u0891\\u08E2\\x{110BD}\\x{110CD}";
+
+    /** The flag of a region (Unicode TS 51, annex C), whose tags would hide text anywhere else. */
+    private static final String FLAG = "\\x{1F3F4}[\\x{E0030}-\\x{E0039}\\x{E0061}-\\x{E007A}]{3,7}\\x{E007F}";
+
+    private static final Pattern FLAG_OR_HARMFUL =
+            Pattern.compile("(" + FLAG + ")|[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}&&[^" + OF_SCRIPTS + "]]");
+
+    /** Hints for line breaks and direction that come along with copied text. */
+    private static final Pattern HINTS =
+            Pattern.compile("[\\u00AD\\u061C\\u200B\\u200E\\u200F\\u202A-\\u202C\\u2060\\u2066-\\u2069\\uFEFF]");
+
     private Printable() {}
+
+    /** One line in any script, with a question mark for each character that could harm a terminal or hide text. */
+    public static String line(String text) {
+        return escaped(text, harmful -> "?");
+    }
+
+    /** As {@link #line}, for text of several lines; line ends and tabs stay. */
+    public static String lines(String text) {
+        return escaped(text.replace("\r\n", "\n"), harmful -> "\n\t".contains(harmful) ? harmful : "?");
+    }
+
+    /** The text with a replacement for each character that {@link #line} does not keep. */
+    public static String escaped(String text, UnaryOperator<String> replacement) {
+        return FLAG_OR_HARMFUL
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? replacement.apply(found.group()) : found.group()));
+    }
+
+    /** Whether {@link #line} keeps the text as it is. */
+    public static boolean isLine(String text) {
+        return line(text).equals(text);
+    }
+
+    /**
+     * Typed or pasted text as its user sees it: composed (NFC), without invisible hints, and without white space around
+     * it, no-break spaces included.
+     */
+    public static String typed(String text) {
+        String seen = Normalizer.normalize(HINTS.matcher(text).replaceAll(""), Normalizer.Form.NFC);
+        int from = 0;
+        int to = seen.length();
+        while (from < to && isSpace(seen.charAt(from))) {
+            from++;
+        }
+        while (to > from && isSpace(seen.charAt(to - 1))) {
+            to--;
+        }
+        return seen.substring(from, to);
+    }
+
+    private static boolean isSpace(char character) {
+        return Character.isWhitespace(character) || Character.isSpaceChar(character);
+    }
 
     /** Whether every character is printable. */
     public static boolean isPrintable(String text) {

@@ -48,4 +48,26 @@ class PrintableTest {
             assertThat(sent.hasRemaining()).isTrue();
         }
     }
+
+    @Test
+    void aLineKeepsJoinersAndFlags() {
+        String scotland = "\ud83c\udff4\udb40\udc67\udb40\udc62\udb40\udc73\udb40\udc63\udb40\udc74\udb40\udc7f";
+        String text = "می\u200cخواهم ශ්\u200dරී \ud83d\udc69\u200d\ud83c\udfeb " + scotland;
+
+        assertThat(Printable.line(text)).isEqualTo(text);
+        assertThat(Printable.isPrintable(text)).as("the rule of the ledger").isFalse();
+    }
+
+    @Test
+    void aLineHasNoEscapesOverridesBreaksOrHiddenText() {
+        String text = "a\r\nb\u001b[2J\u009b\u202e\u2066\u2028\udb40\udc67\ud83d$1\\";
+
+        assertThat(Printable.line(text)).isEqualTo("a??b?[2J??????$1\\");
+        assertThat(Printable.lines("a\r\n\tb\rc\u001b")).isEqualTo("a\n\tb?c?");
+    }
+
+    @Test
+    void typedTextLosesWhatItsUserCannotSee() {
+        assertThat(Printable.typed("\u00a0\u200fZoe\u0308\u00ad B.\u3000\r\n")).isEqualTo("Zoë B.");
+    }
 }

@@ -3,12 +3,15 @@ package org.kindling.cli;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.kindling.protocol.Printable;
 
 /** Comma-separated values (RFC 4180) for spreadsheets. */
 public final class Csv {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+([.][0-9]+)?");
-    private static final Pattern FORMULA = Pattern.compile("^[=+\\-@\\t\\r]");
-    private static final Pattern SPECIAL = Pattern.compile("[\",\\r\\n]");
+    private static final Pattern FORMULA = Pattern.compile("^\\h*[=+\\-@＝＋－＠]");
+
+    /** Spreadsheets in many languages split at semicolons. */
+    private static final Pattern SPECIAL = Pattern.compile("[\",;]");
 
     private Csv() {}
 
@@ -20,7 +23,8 @@ public final class Csv {
      * An apostrophe precedes text that a spreadsheet would evaluate as a formula. Rationale: the text comes from a
      * peer, which the user may not control.
      */
-    private static String cell(String text) {
+    private static String cell(String content) {
+        String text = Printable.line(content);
         boolean isFormula =
                 FORMULA.matcher(text).find() && !NUMBER.matcher(text).matches();
         String safe = isFormula ? "'" + text : text;

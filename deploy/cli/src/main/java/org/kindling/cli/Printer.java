@@ -2,13 +2,24 @@ package org.kindling.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.protocol.Printable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Output of a command, with the option {@code --json}: results on stdout, messages on stderr. */
 public final class Printer {
+    private static final Pattern GRAPHEME = Pattern.compile("\\X");
+
+    /** The large ranges of Unicode TR 11, and the selector that makes a symbol an emoji. */
+    private static final Pattern WIDE = Pattern.compile("[\\u1100-\\u115F\\u2E80-\\uA4CF\\uAC00-\\uD7A3\\uF900-\\uFAFF"
+            + "\\uFE0F\\uFF01-\\uFF60\\x{1F1E6}-\\x{1FAFF}\\x{20000}-\\x{3FFFD}]");
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
@@ -29,14 +40,38 @@ public final class Printer {
 
     /** Prints one of the two, as {@code --json} demands. */
     public void result(JsonNode node, String text) {
-        line(isJson ? node.toPrettyString() : text);
+        if (isJson) {
+            json(node);
+        } else {
+            line(text);
+        }
     }
 
+    /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
     public void json(JsonNode node) {
-        line(node.toPrettyString());
+        print(Printable.escaped(node.toPrettyString(), Printer::jsonEscape));
+    }
+
+    /** Jackson has escaped the control characters of ASCII in strings; the remaining ones are layout. */
+    private static String jsonEscape(String character) {
+        return character.charAt(0) < ' '
+                ? character
+                : character
+                        .chars()
+                        .mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
+                        .collect(Collectors.joining());
     }
 
     public void line(String text) {
+        print(text);
+    }
+
+    /** Prints the text as a QR code. */
+    public void qr(String content) {
+        print(QrText.of(content));
+    }
+
+    private void print(String text) {
         PrintWriter out = command.commandLine().getOut();
         out.println(text);
         out.flush();
@@ -45,21 +80,22 @@ public final class Printer {
     /** Prints a message about progress to stderr. */
     public void message(String text) {
         PrintWriter err = command.commandLine().getErr();
-        err.println(text);
+        err.println(Printable.lines(text));
         err.flush();
     }
 
     /** Prints left-aligned columns with two spaces between them. */
     public void table(List<String> heads, List<List<String>> rows) {
+        List<List<String>> lines = Stream.concat(Stream.of(heads), rows.stream())
+                .map(row -> row.stream().map(Printable::line).toList())
+                .toList();
         int[] widths = new int[heads.size()];
         for (int column = 0; column < widths.length; column++) {
-            widths[column] = heads.get(column).length();
-            for (List<String> row : rows) {
-                widths[column] = Math.max(widths[column], row.get(column).length());
+            for (List<String> row : lines) {
+                widths[column] = Math.max(widths[column], width(row.get(column)));
             }
         }
-        line(row(heads, widths));
-        rows.forEach(row -> line(row(row, widths)));
+        lines.forEach(row -> line(row(row, widths)));
     }
 
     private static String row(List<String> cells, int[] widths) {
@@ -67,9 +103,17 @@ public final class Printer {
         for (int column = 0; column < widths.length; column++) {
             line.append(cells.get(column));
             if (column < widths.length - 1) {
-                line.append(" ".repeat(widths[column] - cells.get(column).length() + 2));
+                line.append(" ".repeat(widths[column] - width(cells.get(column)) + 2));
             }
         }
         return line.toString();
+    }
+
+    /** Columns on a terminal: one for a letter with its marks, two for East Asian characters and emoji. */
+    private static int width(String text) {
+        return GRAPHEME.matcher(text)
+                .results()
+                .mapToInt(grapheme -> WIDE.matcher(grapheme.group()).find() ? 2 : 1)
+                .sum();
     }
 }

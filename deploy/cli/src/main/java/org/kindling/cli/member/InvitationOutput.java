@@ -12,7 +12,6 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
-import org.kindling.cli.QrText;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.Count;
 import org.kindling.cli.option.Durations;
@@ -75,7 +74,7 @@ final class InvitationOutput {
             printer.line(text);
         }
         if (isQr) {
-            printer.line(QrText.of(text));
+            printer.qr(text);
         }
         String named = save == null ? "CAPSULE" : ShellWord.of(save);
         printer.message("admits " + Count.of(content.uses(), content.role().word()) + " until block " + content.last()

@@ -31,6 +31,9 @@ final class ServedFile {
     private static final String OPEN = "open";
     private static final String WHITELIST = "whitelist";
 
+    /** Holds the longest list in UTF-16. */
+    private static final int BYTES_MAX = 16 << 20;
+
     private final Path file;
 
     ServedFile(Path folder) {
@@ -43,7 +46,7 @@ final class ServedFile {
             return Optional.empty();
         }
         try {
-            return Optional.of(choice(TextFile.lines(file)));
+            return Optional.of(choice(TextFile.lines(file, BYTES_MAX)));
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,

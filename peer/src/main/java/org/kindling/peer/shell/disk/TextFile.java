@@ -1,7 +1,11 @@
 package org.kindling.peer.shell.disk;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -12,7 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
+import org.kindling.protocol.Printable;
 
 /**
  * Reads text as users and their editors save it: UTF-8 or UTF-16, with or without a byte order mark, with any line
@@ -21,14 +27,18 @@ import java.util.stream.Collectors;
  * <p>Error messages name the line, never its content, which may be secret.
  */
 public final class TextFile {
-    /** Longest file; a longer one, or a device, is no text that a user wrote. */
-    private static final int BYTES_MAX = 64 << 20;
+    /** Longest file with one value, such as a key or a token. */
+    public static final int VALUE_BYTES_MAX = 64 << 10;
 
+    /** Longest file that a user writes by hand, such as settings. */
+    private static final int DOCUMENT_BYTES_MAX = 1 << 20;
+
+    private static final int LINE_CHARACTERS_MAX = 64 << 10;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private TextFile() {}
 
-    /** The file is not text, or longer than 64 MiB; the message can follow "'FILE' cannot be read: ". */
+    /** The file is not text, or too long; the message can follow "'FILE' cannot be read: ". */
     public static final class NotText extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -40,27 +50,95 @@ public final class TextFile {
     /**
      * The whole text without byte order marks and white space at the end of lines, which are separated by line feeds.
      *
-     * @throws NotText if the file is in another encoding
+     * @throws NotText if the file is in another encoding, or longer than 1 MiB
      * @throws IOException if it cannot be read
      */
     public static String read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(BYTES_MAX + 1);
-            if (content.length > BYTES_MAX) {
-                throw new NotText("it is longer than " + (BYTES_MAX >> 20) + " MiB");
-            }
-            return decode(content);
-        }
+        return read(file, DOCUMENT_BYTES_MAX);
+    }
+
+    /** As {@link #read(Path)} with another limit. */
+    public static String read(Path file, int bytesMax) throws IOException {
+        return decode(bytes(file, bytesMax));
     }
 
     /** The lines without white space around them; an empty line stays, so that positions are line numbers. */
     public static List<String> lines(Path file) throws IOException {
-        return read(file).lines().map(String::strip).toList();
+        return lines(file, DOCUMENT_BYTES_MAX);
+    }
+
+    /** As {@link #lines(Path)} with another limit. */
+    public static List<String> lines(Path file, int bytesMax) throws IOException {
+        return read(file, bytesMax).lines().map(Printable::typed).toList();
     }
 
     /** The text without white space around it: for a file that holds one value. */
     public static String value(Path file) throws IOException {
-        return read(file).strip();
+        return Printable.typed(read(file, VALUE_BYTES_MAX));
+    }
+
+    /**
+     * The content of a file that may be binary.
+     *
+     * @throws NotText if it is longer than the limit
+     */
+    public static byte[] bytes(Path file, int bytesMax) throws IOException {
+        try (InputStream in = open(file, bytesMax)) {
+            return bytes(in, bytesMax);
+        }
+    }
+
+    /** As {@link #bytes(Path, int)}, for a stream. */
+    public static byte[] bytes(InputStream in, int bytesMax) throws IOException {
+        byte[] content = in.readNBytes(bytesMax + 1);
+        if (content.length > bytesMax) {
+            throw tooLong(bytesMax);
+        }
+        return content;
+    }
+
+    /**
+     * Passes on each line of a long list of ASCII entries, with its number, without holding the file in memory. Bytes
+     * in another encoding, as in the comments of such lists, become U+FFFD.
+     */
+    public static void forEachLine(Path file, int bytesMax, ObjIntConsumer<String> action) throws IOException {
+        try (PushbackInputStream in = new PushbackInputStream(open(file, bytesMax), 2)) {
+            byte[] start = in.readNBytes(2);
+            in.unread(start);
+            Reader reader = new BufferedReader(new InputStreamReader(in, charset(start)));
+            StringBuilder line = new StringBuilder();
+            int number = 1;
+            int previous = 0;
+            int count = 0;
+            for (int next = reader.read(); next >= 0; previous = next, next = reader.read()) {
+                if (++count > bytesMax) {
+                    throw tooLong(bytesMax);
+                }
+                if (next == 0 || line.length() > LINE_CHARACTERS_MAX) {
+                    throw notText(number);
+                }
+                if (next != '\r' && next != '\n') {
+                    line.append((char) next);
+                } else if (next == '\r' || previous != '\r') {
+                    action.accept(Printable.typed(line.toString()), number++);
+                    line.setLength(0);
+                }
+            }
+            action.accept(Printable.typed(line.toString()), number);
+        }
+    }
+
+    /** Pipes and devices have no size, so their readers count. */
+    private static InputStream open(Path file, int bytesMax) throws IOException {
+        if (Files.isRegularFile(file) && Files.size(file) > bytesMax) {
+            throw tooLong(bytesMax);
+        }
+        return Files.newInputStream(file);
+    }
+
+    private static NotText tooLong(int bytesMax) {
+        String limit = bytesMax >= 1 << 20 ? (bytesMax >> 20) + " MiB" : (bytesMax >> 10) + " KiB";
+        return new NotText("it is longer than " + limit + "; is it the right file?");
     }
 
     /** As {@link #read}, for content that may also be something else than text. */
@@ -108,7 +186,10 @@ public final class TextFile {
     }
 
     private static NotText notText(String before) {
-        long line = (before + ".").lines().count();
+        return notText((before + ".").lines().count());
+    }
+
+    private static NotText notText(long line) {
         return new NotText("line " + line + " is not UTF-8 text; save the file as UTF-8");
     }
 }

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell;
 
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Event;
@@ -23,6 +25,8 @@ import org.kindling.peer.core.Peer;
  * nearly every step changes the wake time, and nearly always to a later one.
  */
 final class CoreLoop {
+    private static final long VIEW_AGE_MILLIS_MAX = 500;
+
     private final Context context;
     private final ShellLimits limits;
     private final MonotonicClock clock;
@@ -31,6 +35,7 @@ final class CoreLoop {
     private final Mailbox mailbox;
     private final IdentityHashMap<Event, Promise<Void>> processed = new IdentityHashMap<>();
     private @Nullable Peer peer;
+    private Instant steppedAt = Instant.EPOCH;
     private Instant wakeAt = Instant.MAX;
     private Instant firesAt = Instant.MAX;
     private long timer = -1;
@@ -83,6 +88,20 @@ final class CoreLoop {
         return peer.view();
     }
 
+    /**
+     * Runs a query of the view. Rationale: the core knows the time of its last step only, so one that is idle is woken
+     * first; else it would report bans that have ended, and finality that has stalled as working.
+     */
+    <T> Future<T> ask(Function<PeerView, T> question) {
+        PeerView view = view();
+        if (mailbox.size() > 0 || millisBetween(steppedAt, clock.now()) < VIEW_AGE_MILLIS_MAX) {
+            return Future.succeededFuture(question.apply(view));
+        }
+        Promise<Void> woken = Promise.promise();
+        put(new Event.Woke(), woken);
+        return woken.future().map(done -> question.apply(view()));
+    }
+
     /** Puts an event into the mailbox and completes {@code done} once the core has processed it. */
     void put(Event event, Promise<Void> done) {
         if (isStopped) {
@@ -108,7 +127,8 @@ final class CoreLoop {
             return;
         }
         try {
-            Step step = running.step(clock.now(), event);
+            steppedAt = clock.now();
+            Step step = running.step(steppedAt, event);
             steps.incrementAndGet();
             step.actions().forEach(action -> action.visit(executor));
             wakeAt = step.wakeAt();

@@ -32,6 +32,9 @@ final class IndexFollower {
     /** Whether a later start is planned. */
     private boolean isDue;
 
+    /** Whether the tip has moved or blocks were written since the present turn began. */
+    private boolean hasNews;
+
     private boolean isStopping;
 
     /** A query of the index and where its result goes. */
@@ -73,7 +76,9 @@ final class IndexFollower {
     }
 
     private void startLater() {
-        if (!isBusy && !isDue) {
+        if (isBusy) {
+            hasNews = true;
+        } else if (!isDue) {
             isDue = true;
             later.execute(this::startNow);
         }
@@ -132,13 +137,17 @@ final class IndexFollower {
     /** One turn; each is a task of its own, so that many peers share the pool fairly. */
     private void work() {
         boolean isFollowing = false;
+        // Taken first: a query that arrives meanwhile may expect a later tip.
+        Query<?> query = next();
         try {
             isFollowing = indexSome();
-            Query<?> query = next();
             if (query != null) {
                 query.ask(index);
             }
         } catch (RuntimeException | Error bug) {
+            if (query != null) {
+                query.answer().tryFail(bug);
+            }
             bugs.accept(bug);
         }
         finish(isFollowing);
@@ -156,6 +165,8 @@ final class IndexFollower {
         isBusy = false;
         if (isStopping) {
             idle.tryComplete();
+        } else if (hasNews && tip != null) {
+            startLater();
         }
     }
 
@@ -171,6 +182,7 @@ final class IndexFollower {
     }
 
     private synchronized @Nullable Hash target() {
+        hasNews = false;
         return tip;
     }
 }

@@ -166,7 +166,7 @@ public final class PeerNode implements PeerAccess {
         Promise<T> answer = promise();
         context.runOnContext(here -> {
             try {
-                answer.complete(question.apply(loop.view()));
+                loop.ask(question).onComplete(answer);
             } catch (RuntimeException failure) {
                 answer.tryFail(failure);
             }

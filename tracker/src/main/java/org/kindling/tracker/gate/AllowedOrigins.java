@@ -59,7 +59,10 @@ public final class AllowedOrigins {
                 .allowedHeader("Authorization")
                 .allowedHeader("Content-Type")
                 .allowedHeader("Last-Event-ID")
+                .allowedHeader(QueryParameters.PREFER)
                 .exposedHeader("Retry-After")
+                .exposedHeader(QueryParameters.APPLIED)
+                .exposedHeader(QueryParameters.IGNORED)
                 .maxAgeSeconds(PREFLIGHT_SECONDS)
                 .handle(context);
     }

@@ -6,6 +6,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,24 +23,35 @@ public final class PathMethods {
         this.router = router;
     }
 
-    /** A route for this method, which the path supports from now on. A route for GET also serves HEAD. */
-    public Route route(HttpMethod method, String path) {
+    /**
+     * A route for this method, which the path supports from now on. A route for GET also serves HEAD.
+     *
+     * @param parameters known in the query, named with the first route of this method and path. They are checked below
+     *     {@code /v1} only. Rationale: monitoring systems and browsers add their own to probes and pages
+     */
+    public Route route(HttpMethod method, String path, String... parameters) {
         Set<HttpMethod> ofPath = methods.computeIfAbsent(path, added -> new LinkedHashSet<>());
-        ofPath.add(method);
-        Route route = router.route(method, path);
+        if (ofPath.add(method) && path.startsWith("/v1/")) {
+            newRoute(method, path).handler(new QueryParameters(List.of(parameters)));
+        }
         if (method.equals(HttpMethod.GET)) {
             ofPath.add(HttpMethod.HEAD);
-            route.method(HttpMethod.HEAD);
         }
-        return route;
+        return newRoute(method, path);
     }
 
-    /** Answers all other methods of these paths. Must be called after the last {@link #route}. */
+    private Route newRoute(HttpMethod method, String path) {
+        Route route = router.route(method, path);
+        return method.equals(HttpMethod.GET) ? route.method(HttpMethod.HEAD) : route;
+    }
+
+    /** Answers all other methods of the paths so far, which must not get another {@link #route}. */
     public void answerOthers() {
         methods.forEach((path, supported) -> {
             String allowed = supported.stream().map(HttpMethod::name).collect(Collectors.joining(", ")) + ", OPTIONS";
             router.route(path).handler(context -> answer(context, allowed));
         });
+        methods.clear();
     }
 
     private static void answer(RoutingContext context, String allowed) {

@@ -21,6 +21,8 @@ import org.kindling.protocol.Printable;
  */
 public record Problem(int status, String slug, String title, String detail, String reason, Map<String, Object> values) {
     private static final int ECHO_CHARACTERS_MAX = 80;
+    private static final int UNAVAILABLE = 503;
+    private static final String RETRY_SECONDS = "1";
 
     public Problem {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
@@ -53,7 +55,7 @@ public record Problem(int status, String slug, String title, String detail, Stri
 
     /** The request may succeed later. */
     public static Problem unavailable(String detail) {
-        return new Problem(503, "unavailable", "Temporarily unavailable", detail);
+        return new Problem(UNAVAILABLE, "unavailable", "Temporarily unavailable", detail);
     }
 
     /** Makes text from a request safe to repeat in a response. */
@@ -70,6 +72,9 @@ public record Problem(int status, String slug, String title, String detail, Stri
     Future<Void> answer(HttpServerResponse response) {
         if (response.headWritten() || response.closed()) {
             return Future.succeededFuture();
+        }
+        if (status == UNAVAILABLE) {
+            response.putHeader("Retry-After", RETRY_SECONDS);
         }
         return response.setStatusCode(status)
                 .putHeader("Content-Type", "application/problem+json")

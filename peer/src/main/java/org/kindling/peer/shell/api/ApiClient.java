@@ -46,7 +46,8 @@ public final class ApiClient {
     }
 
     /**
-     * Reads one resource, such as {@code /v1/status}.
+     * Reads one resource, such as {@code /v1/status}. A query parameter that the peer does not know is an error. While
+     * the index that the answer needs is incomplete, asks again for ten seconds.
      *
      * @throws ApiException if the peer responds with a problem
      * @throws IOException if it does not respond

@@ -61,8 +61,7 @@ enum ApiError {
     PAUSED(Problem::unavailable, "%2$s", "until"),
     INDEXING(
             Problem::unavailable,
-            "the transaction is neither pending nor in one of the newest blocks, and the index of older ones is being"
-                    + " rebuilt: at height %s of %s; try again",
+            "the index of transactions and account histories is incomplete: at height %s of %s; nothing is lost, try again later",
             "height",
             "target"),
     UNDECIDED(Problem::unavailable, "no verdict yet; it may still be accepted: look at /v1/txs/%s"),

@@ -2,6 +2,7 @@ package org.kindling.peer.shell.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import org.kindling.protocol.Slug;
 
 /** The API responded with a problem. */
 public final class ApiException extends IOException {
@@ -30,6 +31,11 @@ public final class ApiException extends IOException {
     /** The exact reason, such as {@code syncing}; the slug, if the server names none. */
     public String reason() {
         return problem.path("reason").asText(slug);
+    }
+
+    /** Whether the peer cannot answer until it has completed its index. */
+    public boolean isIndexing() {
+        return reason().equals(Slug.of(ApiError.INDEXING));
     }
 
     /** The problem document with the values of the reason, such as {@code height}. */

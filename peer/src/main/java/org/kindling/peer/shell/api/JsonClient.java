@@ -15,15 +15,19 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A blocking client of an HTTP API that uses JSON and problem documents, such as a peer's API or a tracker's operator
  * API.
  *
+ * <p>It asks for strict handling (RFC 7240), so a query parameter that the server does not know is an error.
+ *
  * <p>Not for an event loop: every call waits for its response, ten seconds at most.
  */
 public final class JsonClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int INDEXING_RETRIES_MAX = 10;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -58,13 +62,36 @@ public final class JsonClient {
     }
 
     /**
-     * Reads one resource without the token.
+     * Reads one resource without the token. While the index of a peer is incomplete, asks again for ten seconds.
      *
      * @throws ApiException if the response is a problem
      * @throws IOException if there is no response
      */
     public JsonNode read(String path) throws IOException {
-        return answer(send(request(path).GET().build(), BodyHandlers.ofByteArray()));
+        HttpRequest request = request(path).GET().build();
+        for (int retries = 0; ; retries++) {
+            try {
+                return answer(send(request, BodyHandlers.ofByteArray()));
+            } catch (ApiException e) {
+                if (!e.isIndexing() || retries == INDEXING_RETRIES_MAX) {
+                    throw e;
+                }
+                pause();
+            }
+        }
+    }
+
+    private void pause() throws IOException {
+        try {
+            TimeUnit.SECONDS.sleep(1);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private IOException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new IOException("interrupted while waiting for " + base, cause);
     }
 
     /** Reads one resource with the token. */
@@ -100,7 +127,7 @@ public final class JsonClient {
 
     HttpRequest.Builder request(String path) throws IOException {
         try {
-            return HttpRequest.newBuilder(new URI(base + path)).timeout(TIMEOUT);
+            return HttpRequest.newBuilder(new URI(base + path)).timeout(TIMEOUT).header("Prefer", "handling=strict");
         } catch (URISyntaxException | IllegalArgumentException e) {
             throw new IOException("'" + base + "' is not the URL of an API; use the form http://host:port", e);
         }
@@ -117,8 +144,7 @@ public final class JsonClient {
             throw new IOException(
                     "the response of " + base + " ended early, or it is not the API of a " + whom.noun(), e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for " + base, e);
+            throw interrupted(e);
         }
     }
 

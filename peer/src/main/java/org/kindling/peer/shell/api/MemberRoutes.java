@@ -25,12 +25,14 @@ final class MemberRoutes {
 
     /** All present and former members, in the order in which they joined. */
     void members(RoutingContext context) {
-        Future<JsonObject> answer = peer.askIndex(index -> new MemberHistory(peer.spec(), index))
-                .compose(history -> peer.ask(view -> new JsonObject()
+        Future<JsonObject> answer = IndexAnswer.complete(
+                peer,
+                index -> new MemberHistory(peer.spec(), index),
+                (view, history) -> new JsonObject()
                         .put("rules", MemberShape.rules(view.spec().membership()))
-                        .put("members", history.members(view))
-                        .put("invitations", history.invitations())
-                        .put("waiting", MemberShape.waiting(view))));
+                        .put("members", history.value().members(view))
+                        .put("invitations", history.value().invitations())
+                        .put("waiting", MemberShape.waiting(view)));
         ApiReply.with(context, answer, found -> found);
     }
 

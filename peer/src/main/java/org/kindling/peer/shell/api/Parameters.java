@@ -7,7 +7,6 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -21,6 +20,7 @@ import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.tracker.gate.Problem;
@@ -140,23 +140,6 @@ final class Parameters {
         return Set.copyOf(Arrays.asList(text.split(",")));
     }
 
-    /**
-     * Rejects all other query parameters.
-     *
-     * <p>Rationale: with a misspelt filter the response would contain everything.
-     */
-    static void allowOnly(RoutingContext context, List<String> allowed) {
-        for (String name : context.queryParams().names()) {
-            if (!allowed.contains(name)) {
-                String printable = Problem.printable(name);
-                throw bad(
-                        printable,
-                        "unknown query parameter '" + printable + "'; allowed here: "
-                                + (allowed.isEmpty() ? "none" : String.join(", ", allowed)));
-            }
-        }
-    }
-
     /** The height in a block reference, which is either a height on the best chain or a block id. */
     static Optional<Height> heightIn(String reference) {
         return NUMBER.matcher(reference).matches()
@@ -180,6 +163,16 @@ final class Parameters {
             return Address.parse(prefix, text);
         } catch (MalformedException e) {
             throw bad("address", Problem.printable(text) + ": " + e.getMessage());
+        }
+    }
+
+    /** The endpoint in the path. */
+    static Endpoint endpoint(RoutingContext context) {
+        String text = context.pathParam("endpoint");
+        try {
+            return Endpoint.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw bad("endpoint", "'" + Problem.printable(text) + "' is no host:port, such as 192.0.2.7:4711");
         }
     }
 

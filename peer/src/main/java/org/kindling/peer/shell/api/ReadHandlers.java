@@ -41,7 +41,7 @@ final class ReadHandlers {
         this.peer = peer;
         this.finalityTimes = finalityTimes;
         this.jsonShapes = new JsonShapes(peer.spec());
-        this.standing = new TransactionStanding(peer, TransactionStanding.NEWEST_BLOCKS_MAX);
+        this.standing = new TransactionStanding(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
         this.references = new ReferenceSearch(peer);
     }
 
@@ -215,14 +215,11 @@ final class ReadHandlers {
     }
 
     private Future<JsonObject> described(TransactionStanding.Standing found) {
-        return found.known()
-                .map(references::of)
-                .orElseGet(() -> Future.succeededFuture(Optional.empty()))
-                .map(reference -> {
-                    JsonObject shape = finalityTimes.on(jsonShapes.standing(found));
-                    reference.ifPresent(text -> shape.put("reference", text));
-                    return shape;
-                });
+        return references.of(found).map(reference -> {
+            JsonObject shape = finalityTimes.on(jsonShapes.standing(found));
+            reference.ifPresent(text -> shape.put("reference", text));
+            return shape;
+        });
     }
 
     private record Holding(Account account, long nextNonce) {}
@@ -245,7 +242,10 @@ final class ReadHandlers {
                 .orElse(ChainPosition.END);
         ApiReply.with(
                 context,
-                peer.askIndex(index -> index.page(address, filter, count, before, cursor.isEmpty())),
+                IndexAnswer.complete(
+                        peer,
+                        index -> index.page(address, filter, count, before, cursor.isEmpty()),
+                        (view, page) -> page.value()),
                 page -> jsonShapes.history(address, page));
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.TransactionStanding.Standing;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -20,23 +21,40 @@ final class ReferenceSearch {
         this.peer = peer;
     }
 
-    private record Indexed(Optional<String> reference, Height reach) {}
-
-    /** Empty if the transaction is no payment, or if its sender does not say what it is for. */
-    Future<Optional<String>> of(Transaction transaction) {
-        if (!isPayment(transaction)) {
+    /**
+     * Empty if the transaction is no payment, or if its sender does not say what it is for. Fails with
+     * {@link ApiError#INDEXING} if a block from that of the payment on cannot be searched.
+     */
+    Future<Optional<String>> of(Standing standing) {
+        Optional<Transaction> payment = standing.known().filter(ReferenceSearch::isPayment);
+        if (payment.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return peer.askIndex(
-                        index -> new Indexed(index.reference(transaction.id(), transaction.sender()), index.height()))
-                .compose(indexed -> indexed.reference().isPresent()
-                        ? Future.succeededFuture(indexed.reference())
-                        : peer.ask(view -> recent(view, transaction, indexed.reach())));
+        return IndexAnswer.of(
+                        peer,
+                        index -> index.reference(
+                                payment.get().id(), payment.get().sender()))
+                .compose(indexed -> indexed.value().isPresent()
+                        ? Future.succeededFuture(indexed.value())
+                        : peer.ask(view -> notIndexed(view, standing, indexed.reach(view))));
+    }
+
+    static Optional<String> notIndexed(PeerView view, Standing payment, Height reach) {
+        Optional<String> found = recent(view, payment.known().orElseThrow(), reach);
+        long head = view.head().height().value();
+        long newestSkipped = head - IndexAnswer.NEWEST_BLOCKS_MAX;
+        if (found.isEmpty()
+                && reach.value() < newestSkipped
+                && payment instanceof Standing.InBlock included
+                && included.place().height().value() <= newestSkipped) {
+            throw ApiError.INDEXING.rejection(reach.value(), head);
+        }
+        return found;
     }
 
     private static Optional<String> recent(PeerView view, Transaction payment, Height reach) {
         long head = view.head().height().value();
-        for (long height = Math.max(reach.value(), head - TransactionStanding.NEWEST_BLOCKS_MAX) + 1;
+        for (long height = Math.max(reach.value(), head - IndexAnswer.NEWEST_BLOCKS_MAX) + 1;
                 height <= head;
                 height++) {
             Optional<String> found = view.headerAt(Height.of(height))

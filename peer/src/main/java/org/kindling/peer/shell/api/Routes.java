@@ -70,11 +70,15 @@ final class Routes {
         get("/v1/members/:key", members::member);
         get("/v1/members/:key/forecast", members::forecast, "role");
         capsules(new CapsuleMint());
-        writeHandlers(new SubmissionHandler(peer), new WriteHandlers(peer), new BanRoutes(peer));
+        WriteHandlers changes = new WriteHandlers(peer);
+        writeHandlers(new SubmissionHandler(peer), changes, new BanRoutes(peer));
         probes();
         get("/v1/events", events::open, "event");
         get("/openapi.yaml", StaticDocument.description()::answer);
         get("/", StaticDocument.status()::answer);
+        paths.answerOthers();
+        // Last, because it also matches /v1/peers/known.
+        delete("/v1/peers/:endpoint", changes::removePeer);
         paths.answerOthers();
         problems();
     }
@@ -117,20 +121,9 @@ final class Routes {
         metrics.close();
     }
 
-    /**
-     * Rejects unknown query parameters below {@code /v1}. Rationale: a misspelt filter must not return other data;
-     * monitoring systems and browsers add parameters of their own to probes and pages.
-     *
-     * @param parameters allowed in the query
-     */
+    /** @param parameters known in the query */
     private void get(String path, Handler<RoutingContext> handler, String... parameters) {
-        List<String> allowed = List.of(parameters);
-        paths.route(HttpMethod.GET, path).handler(context -> {
-            if (path.startsWith("/v1/")) {
-                Parameters.allowOnly(context, allowed);
-            }
-            handler.handle(context);
-        });
+        paths.route(HttpMethod.GET, path, parameters).handler(handler);
     }
 
     private void readHandlers(ReadHandlers readHandlers) {
@@ -174,11 +167,17 @@ final class Routes {
      */
     private void writeHandlers(SubmissionHandler submissions, WriteHandlers writeHandlers, BanRoutes bans) {
         post("/v1/txs", gate::admitChange, submissions::submit);
+        post("/v1/peers", gate::admitChangeFromPage, writeHandlers::addPeer);
+        post("/v1/mining", gate::admitChangeFromPage, writeHandlers::startMining);
+        delete("/v1/mining", writeHandlers::stopMining);
         post("/v1/instructions/:name", gate::admitChangeFromPage, writeHandlers::instruct);
         get("/v1/bans", bans::list);
         post("/v1/bans", gate::admitChangeFromPage, bans::ban);
-        paths.route(HttpMethod.DELETE, "/v1/bans/:whom").handler(gate::admitChangeFromPage);
-        paths.route(HttpMethod.DELETE, "/v1/bans/:whom").handler(bans::lift);
+        delete("/v1/bans/:whom", bans::lift);
+    }
+
+    private void delete(String path, Handler<RoutingContext> handler) {
+        paths.route(HttpMethod.DELETE, path).handler(gate::admitChangeFromPage).handler(handler);
     }
 
     private void post(String path, Handler<RoutingContext> admission, Handler<RoutingContext> handler) {

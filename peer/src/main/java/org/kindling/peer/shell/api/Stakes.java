@@ -6,6 +6,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.StakeTransfer;
@@ -54,17 +56,25 @@ final class Stakes {
                 Parameters.hash(context, "validator", "the key of a validator").bytes());
         ApiReply.with(
                 context,
-                peer.askIndex(index -> index.history(Bond.of(owner, validator), LINES_MAX, ChainPosition.END))
-                        .compose(lines -> peer.ask(view -> holding(view, owner, validator, lines))),
+                IndexAnswer.complete(
+                        peer,
+                        index -> index.history(Bond.of(owner, validator), LINES_MAX, ChainPosition.END),
+                        (view, lines) -> holding(view, owner, validator, lines)),
                 holding -> shape(owner, validator, holding));
     }
 
-    private static Holding holding(PeerView view, Address owner, PublicKey validator, List<HistoryLine> lines) {
-        List<Height> unstaked = lines.stream()
+    private static Holding holding(
+            PeerView view, Address owner, PublicKey validator, IndexAnswer<List<HistoryLine>> lines) {
+        Stream<Height> newerThanIndex = LongStream.iterate(
+                        view.head().height().value(),
+                        height -> height > lines.height().value(),
+                        height -> height - 1)
+                .mapToObj(Height::of);
+        Stream<Height> indexed = lines.value().stream()
                 .filter(line -> !line.sent().isZero())
-                .map(line -> line.position().height())
-                .distinct()
-                .toList();
+                .map(line -> line.position().height());
+        List<Height> unstaked =
+                Stream.concat(newerThanIndex, indexed).distinct().toList();
         List<Leaving> leaving = new ArrayList<>();
         for (Height height : unstaked) {
             Amount units = Bond.units(view.account(Bond.leaving(owner, validator, height)));

@@ -43,7 +43,7 @@ final class SubmissionHandler {
 
     SubmissionHandler(PeerAccess peer) {
         this.peer = peer;
-        this.standing = new TransactionStanding(peer, TransactionStanding.NEWEST_BLOCKS_MAX);
+        this.standing = new TransactionStanding(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
     }
 
     /** What becomes of one transaction. */
@@ -67,9 +67,6 @@ final class SubmissionHandler {
             if (answer instanceof Answer.Taken taken) {
                 ApiReply.json(context, taken.status(), json(taken));
             } else if (answer instanceof Answer.Refused refused) {
-                if (refused.problem().status() == 503) {
-                    context.response().putHeader("Retry-After", "1");
-                }
                 refused.problem().answer(context);
             }
         });

@@ -6,7 +6,6 @@ import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.Location;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
@@ -24,9 +23,6 @@ import org.kindling.protocol.ledger.Transaction;
  * Rationale: after a crash the index is rebuilt, and a wrong answer could lead a user to pay twice.
  */
 final class TransactionStanding {
-    /** If the index is further behind than this, it is being rebuilt. */
-    static final int NEWEST_BLOCKS_MAX = 32;
-
     private final PeerAccess peer;
     private final int newestBlocksMax;
 
@@ -73,13 +69,9 @@ final class TransactionStanding {
 
     /** Empty if the transaction is unknown; fails with a {@link RequestRejected} if that cannot be decided yet. */
     Future<Optional<Standing>> of(Hash id) {
-        return peer.askIndex(index -> indexed(index, id))
-                .compose(indexed -> peer.ask(view -> standing(view, id, indexed)));
-    }
-
-    private static Indexed indexed(Index index, Hash id) {
-        Height reach = index.height();
-        return new Indexed(index.transaction(id), reach);
+        return IndexAnswer.of(peer, index -> index.transaction(id))
+                .compose(answer ->
+                        peer.ask(view -> standing(view, id, new Indexed(answer.value(), answer.reach(view)))));
     }
 
     Optional<Standing> standing(PeerView view, Hash id, Indexed indexed) {

@@ -11,7 +11,7 @@ import org.kindling.peer.shell.PeerAccess;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.tracker.gate.Problem;
 
-/** Handler of instructions. */
+/** Adds and removes manual peers, starts and stops block production. */
 final class WriteHandlers {
     private static final String FRIEND = "{\"endpoint\": \"host:port\"} with where the peer listens";
     private final PeerAccess peer;
@@ -20,13 +20,38 @@ final class WriteHandlers {
         this.peer = peer;
     }
 
+    void addPeer(RoutingContext context) {
+        Endpoint endpoint = endpoint(context);
+        ApiReply.with(context, take(new Instruction.Befriend(endpoint)), done -> manual(endpoint, true));
+    }
+
+    void removePeer(RoutingContext context) {
+        Endpoint endpoint = Parameters.endpoint(context);
+        ApiReply.with(context, take(new Instruction.Unfriend(endpoint)), done -> manual(endpoint, false));
+    }
+
+    private static JsonObject manual(Endpoint endpoint, boolean isManual) {
+        return new JsonObject().put("endpoint", endpoint.toString()).put("manual", isManual);
+    }
+
+    void startMining(RoutingContext context) {
+        ApiReply.with(context, take(new Instruction.StartMining()), done -> new JsonObject().put("mining", true));
+    }
+
+    void stopMining(RoutingContext context) {
+        ApiReply.with(context, take(new Instruction.StopMining()), done -> new JsonObject().put("mining", false));
+    }
+
+    /** The same four changes under their earlier names. */
     void instruct(RoutingContext context) {
         String name = context.pathParam("name");
-        Instruction instruction = instruction(context, name);
-        Future<Void> taken = instruction instanceof Instruction.Befriend befriend
+        ApiReply.with(context, take(instruction(context, name)), done -> new JsonObject().put("instruction", name));
+    }
+
+    private Future<Void> take(Instruction instruction) {
+        return instruction instanceof Instruction.Befriend befriend
                 ? peer.ask(view -> banOf(befriend.endpoint(), view)).compose(ban -> befriend(befriend, ban))
                 : peer.instruct(instruction);
-        ApiReply.with(context, taken, done -> new JsonObject().put("instruction", name));
     }
 
     private static Optional<Ban> banOf(Endpoint endpoint, PeerView view) {

@@ -129,7 +129,12 @@ public final class Index implements Closeable {
         return new Height(reach.height());
     }
 
-    /** The same with the reason why it does not reach further; never waits for the disk. */
+    /** The id of the last indexed block; empty if there is none. */
+    public synchronized Optional<Hash> lastBlock() {
+        return reach.height() == 0 ? Optional.empty() : Optional.of(reach.block());
+    }
+
+    /** The height with the reason why it does not reach further; never waits for the disk. */
     public IndexProgress progress() {
         return progress;
     }

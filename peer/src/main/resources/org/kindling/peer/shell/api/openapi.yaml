@@ -6,7 +6,7 @@ info:
     The HTTP API of a running peer. Hashes are hex, addresses bech32m, amounts integers, times ISO 8601.
     Reading needs a known Host header only. Changes also need the content of the file api.token as bearer token and a JSON body,
     and are refused from web pages of origins that the operator did not allow. Every path with GET also supports HEAD, and each supports OPTIONS. Errors are RFC 9457 problems with a `fault` code. Any request may also return a problem
-    with status 400 (with a query parameter that is not listed here), 403 (from another web page), 405 (with another method), 414 or 431 (with a longer URI or longer headers), 421 (under another host name) or 503 (the peer is busy or has stopped).
+    with status 400 (with the header `Prefer: handling=strict` and a query parameter that is not listed here; without that header the parameter is ignored and named in the response header `Ignored-Parameters`), 403 (from another web page), 405 (with another method), 414 or 431 (with a longer URI or longer headers), 421 (under another host name) or 503 (the peer is busy or has stopped, or its index is incomplete; with `Retry-After`).
   license: {name: Apache-2.0, url: "https://www.apache.org/licenses/LICENSE-2.0"}
 servers:
   - url: http://127.0.0.1:7080
@@ -17,6 +17,51 @@ paths:
     get: {operationId: network, summary: "The network spec", responses: {"200": {description: "Network spec", content: {application/json: {schema: {$ref: "#/components/schemas/Network"}}}}}}
   /v1/peers:
     get: {operationId: peers, summary: "Established links", responses: {"200": {description: "Links", content: {application/json: {schema: {$ref: "#/components/schemas/Peers"}}}}}}
+    post:
+      operationId: addPeer
+      summary: "Add a manual peer: it is dialled now, and again whenever its link ends"
+      security: [{token: []}]
+      requestBody: {required: true, content: {application/json: {schema: {type: object, required: [endpoint], properties: {endpoint: {type: string, description: "host:port"}}}}}}
+      responses:
+        "200": {description: "Added", content: {application/json: {schema: {$ref: "#/components/schemas/ManualPeer"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/peers/{endpoint}:
+    delete:
+      operationId: removePeer
+      summary: "Make a manual peer an ordinary one"
+      security: [{token: []}]
+      parameters:
+        - {name: endpoint, in: path, required: true, description: "host:port", schema: {type: string}}
+      responses:
+        "200": {description: "It is no manual peer", content: {application/json: {schema: {$ref: "#/components/schemas/ManualPeer"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/mining:
+    post:
+      operationId: startMining
+      summary: "Start to produce blocks"
+      security: [{token: []}]
+      responses:
+        "200": {description: "Started", content: {application/json: {schema: {$ref: "#/components/schemas/Mining"}}}}
+        "401": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: stopMining
+      summary: "Stop producing blocks"
+      security: [{token: []}]
+      responses:
+        "200": {description: "Stopped", content: {application/json: {schema: {$ref: "#/components/schemas/Mining"}}}}
+        "401": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/peers/known:
     get:
       operationId: knownPeers
@@ -133,6 +178,7 @@ paths:
         - {$ref: "#/components/parameters/Count"}
       responses:
         "200": {description: "History", content: {application/json: {schema: {$ref: "#/components/schemas/History"}}}}
+        "503": {$ref: "#/components/responses/Problem"}
         "400": {$ref: "#/components/responses/Problem"}
   /v1/stakes/{address}/{validator}:
     get:
@@ -143,6 +189,7 @@ paths:
         - {name: validator, in: path, required: true, description: "the validator's key", schema: {type: string, pattern: "^[0-9a-f]{64}$"}}
       responses:
         "200": {description: "Stake", content: {application/json: {schema: {$ref: "#/components/schemas/Stake"}}}}
+        "503": {$ref: "#/components/responses/Problem"}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
   /v1/members:
@@ -190,7 +237,7 @@ paths:
   /v1/instructions/{name}:
     post:
       operationId: instruct
-      summary: "Give the peer an instruction: mine, stop-mining, befriend (add a manual peer), unfriend"
+      summary: "Other names of POST and DELETE /v1/mining (mine, stop-mining) and /v1/peers (befriend, unfriend)"
       security: [{token: []}]
       parameters:
         - {name: name, in: path, required: true, schema: {type: string, enum: [mine, stop-mining, befriend, unfriend]}}
@@ -270,6 +317,8 @@ components:
   responses:
     Problem: {description: "RFC 9457", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
   schemas:
+    ManualPeer: {type: object, required: [endpoint, manual], additionalProperties: false, properties: {endpoint: {type: string}, manual: {type: boolean}}}
+    Mining: {type: object, required: [mining], additionalProperties: false, properties: {mining: {type: boolean}}}
     Hash: {type: string, pattern: "^[0-9a-f]{64}$"}
     Node: {type: string, pattern: "^[0-9a-f]{40}$"}
     Amount: {type: integer, minimum: 0}

@@ -68,7 +68,7 @@
       heads: [], items: [],
       actions: [...linked ? [['Disconnect', () => ban(whom, 5 * MINUTE_SECONDS, 'disconnected on the status page', 'Peer ' + name + ' is disconnected, and not linked again for 5 minutes.')]] : [],
         ['Ban for a day', () => ban(whom, DAY_SECONDS, 'banned on the status page', 'Peer ' + name + ' is banned for a day.')],
-        ...one && one.manual ? [['Stop dialling always', () => change('POST', '/v1/instructions/unfriend', {endpoint: one.endpoint}, 'Peer ' + name + ' is an ordinary peer now.')]] : []]
+        ...one && one.manual ? [['Stop dialling always', () => change('DELETE', '/v1/peers/' + encodeURIComponent(one.endpoint), null, 'Peer ' + name + ' is an ordinary peer now.')]] : []]
     };
   }
   VIEWS.peer = showPeer;
@@ -86,7 +86,7 @@
   at('add-peer').onsubmit = event => {
     event.preventDefault();
     const endpoint = at('endpoint').value.trim();
-    if (endpoint) change('POST', '/v1/instructions/befriend', {endpoint}, endpoint + ' is dialled now, and again until it answers.');
+    if (endpoint) change('POST', '/v1/peers', {endpoint}, endpoint + ' is dialled now, and again until it answers.');
   };
   at('ban-peer').onsubmit = event => {
     event.preventDefault();

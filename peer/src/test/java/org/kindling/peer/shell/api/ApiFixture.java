@@ -73,6 +73,10 @@ final class ApiFixture implements AutoCloseable {
         return settle(ApiServer.start(facilities.vertx(), node, ApiOptions.loopback(0, node.apiToken()), limits));
     }
 
+    ApiServer serve(PeerAccess access) throws Exception {
+        return settle(ApiServer.start(facilities.vertx(), access, ApiOptions.loopback(0, node.apiToken())));
+    }
+
     ApiServer serve(ApiOptions options) throws Exception {
         return settle(ApiServer.start(facilities.vertx(), node, options));
     }

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.kindling.peer.shell.api.ApiFixture.POOR;
 import static org.kindling.peer.shell.api.ApiFixture.RICH;
 import static org.kindling.peer.shell.api.ApiFixture.body;
@@ -72,6 +73,8 @@ final class ApiIT {
         theTransactions();
         theStakes();
         theInvitations();
+        theManualPeers();
+        theMining();
         theInstructions();
         theBans();
         theRest();
@@ -222,6 +225,26 @@ final class ApiIT {
                 .isEqualTo(peer.spec);
     }
 
+    private void theManualPeers() throws Exception {
+        assertThat(post("/v1/peers", "/v1/peers", "{\"endpoint\":\"[::1]:9\"}").status())
+                .isEqualTo(200);
+        assertThat(peer.get("/v1/peers/known").text()).contains("\"manual\":true");
+        assertThat(delete("/v1/peers/{endpoint}", "/v1/peers/%5B::1%5D:9").status())
+                .isEqualTo(200);
+        assertThat(peer.get("/v1/peers/known").text()).doesNotContain("\"manual\":true");
+        assertThat(post("/v1/peers", "/v1/peers", "{}").status()).isEqualTo(400);
+        assertThat(delete("/v1/peers/{endpoint}", "/v1/peers/nowhere").status()).isEqualTo(400);
+        assertThat(peer.request("DELETE", "/v1/peers/127.0.0.1:9").send().status())
+                .isEqualTo(401);
+    }
+
+    private void theMining() throws Exception {
+        assertThat(delete("/v1/mining", "/v1/mining").status()).isEqualTo(200);
+        assertThat(get("/v1/status").json().getBoolean("mining")).isFalse();
+        assertThat(post("/v1/mining", "/v1/mining", "").status()).isEqualTo(200);
+        assertThat(get("/v1/status").json().getBoolean("mining")).isTrue();
+    }
+
     private void theInstructions() throws Exception {
         String path = "/v1/instructions/{name}";
         assertThat(post(path, "/v1/instructions/stop-mining", "{}").status()).isEqualTo(200);
@@ -275,7 +298,23 @@ final class ApiIT {
     }
 
     @Test
-    void unknownQueryParametersAreRejectedOnEveryRoute() throws Exception {
+    void unknownQueryParametersAreIgnoredAndNamed() throws Exception {
+        RawResponse answer = peer.get("/v1/blocks?_=1&count=1&z%C3%A4hl%2C=2");
+
+        assertThat(answer.json().getJsonArray("blocks")).hasSize(1);
+        assertThat(answer.header("Ignored-Parameters")).isEqualTo("_, z%C3%A4hl%2C");
+        assertThat(answer.header("Vary")).contains("Prefer");
+    }
+
+    @Test
+    void theClientAsksForStrictHandling() {
+        assertThatThrownBy(() -> new ApiClient(peer.server.url(), "").read("/v1/blocks?cuont=1"))
+                .isInstanceOf(ApiException.class)
+                .hasMessage("unknown query parameter 'cuont'; allowed here: from, count");
+    }
+
+    @Test
+    void strictHandlingRefusesUnknownQueryParametersOnEveryRoute() throws Exception {
         for (String operation : description.operations()) {
             if (!operation.startsWith("GET /v1/")) {
                 continue;
@@ -283,11 +322,14 @@ final class ApiIT {
             String path = operation.substring("GET ".length());
             Set<String> allowed = description.queryParameters("GET", path);
 
-            RawResponse answer = peer.get(path.replaceAll("[{]\\w+[}]", "1") + "?cuont=5");
+            RawResponse answer = peer.request("GET", path.replaceAll("[{]\\w+[}]", "1") + "?cuont=5")
+                    .with("Prefer", "handling=strict")
+                    .send();
 
             assertThat(answer.status()).as(path).isEqualTo(400);
             assertThat(answer.json().getString("reason")).isEqualTo("invalid-parameter");
             assertThat(answer.json().getString("parameter")).isEqualTo("cuont");
+            assertThat(answer.header("Preference-Applied")).isEqualTo("handling=strict");
             String detail = answer.json().getString("detail");
             assertThat(detail).startsWith("unknown query parameter 'cuont'; allowed here: ");
             assertThat(new TreeSet<>(List.of(detail.replaceAll(".*: ", "").split(", ", -1))))

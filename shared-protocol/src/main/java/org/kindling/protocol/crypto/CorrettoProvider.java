@@ -1,6 +1,5 @@
 package org.kindling.protocol.crypto;
 
-import java.lang.reflect.Field;
 import java.security.GeneralSecurityException;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
@@ -17,7 +16,6 @@ import org.kindling.protocol.InvariantBroken;
  * {@link NativeTls} offers some services of it.
  */
 final class CorrettoProvider implements SignatureProvider {
-    private static final String PROVIDER = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
     private static final String ALGORITHM = "Ed25519";
 
     /** The provider, once its library is loaded. */
@@ -26,7 +24,7 @@ final class CorrettoProvider implements SignatureProvider {
     /** One instance per thread, because an instance holds the message during verification. */
     private final ThreadLocal<java.security.Signature> verifiers;
 
-    private CorrettoProvider(Provider provider) {
+    CorrettoProvider(Provider provider) {
         this.verifiers = ThreadLocal.withInitial(() -> verifier(provider));
     }
 
@@ -34,23 +32,16 @@ final class CorrettoProvider implements SignatureProvider {
         return provider().map(CorrettoProvider::new);
     }
 
-    /** Whether its native library is made for this system. Does not load it. */
-    static boolean isForThisSystem() {
-        return System.getProperty("os.name").equals("Linux")
-                && System.getProperty("os.arch").equals("amd64");
+    /** The provider, if its native library loads and computes hashes and signatures correctly. */
+    static Optional<Provider> provider() {
+        loaded = Library.PROVIDER.orElse(null);
+        return Library.PROVIDER;
     }
 
-    /** The provider, if it is on the class path and its native library loads. */
-    static Optional<Provider> provider() {
-        try {
-            Field instance = Class.forName(PROVIDER).getField("INSTANCE");
-            Provider provider = (Provider) instance.get(null);
-            java.security.Signature.getInstance(ALGORITHM, provider);
-            loaded = provider;
-            return Optional.of(provider);
-        } catch (ReflectiveOperationException | NoSuchAlgorithmException | LinkageError absent) {
-            return Optional.empty();
-        }
+    /** The library, loaded on first use. */
+    private static final class Library {
+        static final Optional<Provider> PROVIDER =
+                CorrettoLibrary.load().filter(ProviderProbe.SHA_256::passes).filter(ProviderProbe.ED25519::passes);
     }
 
     /** The provider if its library is loaded already, which takes half a second. */

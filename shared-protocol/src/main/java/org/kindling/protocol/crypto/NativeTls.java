@@ -1,15 +1,22 @@
 package org.kindling.protocol.crypto;
 
+import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Security;
+import java.security.interfaces.ECKey;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import javax.crypto.KeyAgreement;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Offers native code for the slow parts of TLS to this JVM, where the library of {@link CorrettoProvider} loads: the
- * cipher AES-GCM, and the P-256 key agreements and signatures of handshakes. Everything else in TLS stays with the JVM.
+ * cipher AES-GCM, and the P-256 key agreements and signatures of handshakes. Each is offered only if it passes its
+ * {@link ProviderProbe}. Everything else in TLS stays with the JVM.
  *
  * <p>Rationale: the implementations in Java are fast only after the JIT compiler has optimised them, which takes
  * minutes in a busy peer on a small machine. Until then the cipher takes a third of the CPU time, and a handshake 3 ms
@@ -18,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class NativeTls extends Provider {
     private static final long serialVersionUID = 1L;
     private static final String NAME = "KindlingTls";
-    private static final Set<String> SERVICES =
-            Set.of("cipher aes/gcm/nopadding", "signature sha256withecdsa", "keypairgenerator ec", "keyagreement ecdh");
+    private static final Map<String, ProviderProbe> SERVICES = Map.of(
+            "cipher aes/gcm/nopadding", ProviderProbe.AES_GCM,
+            "signature sha256withecdsa", ProviderProbe.ECDSA,
+            "keypairgenerator ec", ProviderProbe.EC_KEYS,
+            "keyagreement ecdh", ProviderProbe.ECDH);
 
     /** The system property for the key agreements that TLS may use, in order of preference. */
     private static final String GROUPS = "jdk.tls.namedGroups";
@@ -27,8 +37,12 @@ public final class NativeTls extends Provider {
     /** The JVM prefers X25519, for which the library has no native code. */
     private static final String NATIVE_GROUP_FIRST = "secp256r1,x25519,secp384r1,secp521r1";
 
-    private NativeTls() {
+    private final transient Supplier<Optional<Provider>> library;
+    private final transient Map<ProviderProbe, Optional<Service>> probed = new ConcurrentHashMap<>();
+
+    NativeTls(Supplier<Optional<Provider>> library) {
         super(NAME, "1", "AES-GCM and P-256 in native code");
+        this.library = library;
     }
 
     /**
@@ -36,23 +50,48 @@ public final class NativeTls extends Provider {
      * before the JVM first uses TLS, which then reads its list of key agreements.
      */
     public static void install() {
-        if (CorrettoProvider.isForThisSystem() && System.getProperty(GROUPS) == null) {
+        if (CorrettoLibrary.isForThisSystem() && System.getProperty(GROUPS) == null) {
             System.setProperty(GROUPS, NATIVE_GROUP_FIRST);
         }
-        Security.insertProviderAt(new NativeTls(), 1);
-    }
-
-    /** The library, loaded on first use. */
-    private static final class Library {
-        static final Optional<Provider> PROVIDER = CorrettoProvider.provider();
+        Security.insertProviderAt(new NativeTls(CorrettoProvider::provider), 1);
     }
 
     @Override
     public Provider.@Nullable Service getService(String type, String algorithm) {
-        return SERVICES.contains((type + " " + algorithm).toLowerCase(Locale.ROOT))
-                ? Library.PROVIDER
-                        .map(provider -> provider.getService(type, algorithm))
-                        .orElse(null)
-                : null;
+        ProviderProbe probe = SERVICES.get((type + " " + algorithm).toLowerCase(Locale.ROOT));
+        if (probe == null) {
+            return null;
+        }
+        // Not computeIfAbsent, which would hold a lock while the library asks the providers for what it needs.
+        Optional<Service> service = probed.get(probe);
+        if (service == null) {
+            service = library.get()
+                    .filter(probe::passes)
+                    .map(provider -> probe == ProviderProbe.ECDH
+                            ? new Agreement(this, provider)
+                            : provider.getService(type, algorithm));
+            probed.put(probe, service);
+        }
+        return service.orElse(null);
+    }
+
+    /** Creates {@link NativeKeyAgreement}s. */
+    private static final class Agreement extends Service {
+        private final Provider library;
+
+        Agreement(Provider offering, Provider library) {
+            super(offering, "KeyAgreement", "ECDH", NativeKeyAgreement.class.getName(), List.of(), Map.of());
+            this.library = library;
+        }
+
+        @Override
+        public Object newInstance(@Nullable Object unused) throws NoSuchAlgorithmException {
+            return new NativeKeyAgreement(KeyAgreement.getInstance(getAlgorithm(), library));
+        }
+
+        @Override
+        public boolean supportsParameter(Object key) {
+            return key instanceof ECKey;
+        }
     }
 }

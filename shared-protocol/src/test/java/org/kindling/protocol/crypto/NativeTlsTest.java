@@ -1,17 +1,23 @@
 package org.kindling.protocol.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.Provider;
 import java.security.Security;
 import java.security.spec.ECGenParameterSpec;
+import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NativeTlsTest {
     private static final byte[] MESSAGE = new byte[1_000];
@@ -70,6 +76,35 @@ final class NativeTlsTest {
         } finally {
             Security.removeProvider("KindlingTls");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TlsPremasterSecret", "Generic"})
+    void theKeyAgreementSuppliesTheSecretThatAnyVersionOfTlsAsksFor(String kind) throws GeneralSecurityException {
+        assumeTrue(CorrettoProvider.provider().isPresent());
+        java.security.KeyPair own = keyPair(KeyPairGenerator.getInstance("EC", "SunEC"));
+        java.security.KeyPair other = keyPair(KeyPairGenerator.getInstance("EC", "SunEC"));
+        KeyAgreement agreement = KeyAgreement.getInstance("ECDH", new NativeTls(CorrettoProvider::provider));
+
+        agreement.init(own.getPrivate());
+        agreement.doPhase(other.getPublic(), true);
+
+        assertThat(agreement.generateSecret(kind).getEncoded())
+                .isEqualTo(secret(KeyAgreement.getInstance("ECDH", "SunEC"), own, other));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cipher, AES/GCM/NoPadding", "Signature, SHA256withECDSA", "KeyPairGenerator, EC", "KeyAgreement, ECDH"
+    })
+    void aServiceThatIsListedButDoesNotWorkIsNotOffered(String type, String algorithm) {
+        Provider library = new Provider("Listing", "1", "lists a service without having it") {
+            private static final long serialVersionUID = 1L;
+        };
+        library.put(type + "." + algorithm, "org.example.Missing");
+
+        assertThat(library.getService(type, algorithm)).isNotNull();
+        assertThat(new NativeTls(() -> Optional.of(library)).getService(type, algorithm))
+                .isNull();
     }
 
     private static java.security.KeyPair keyPair(KeyPairGenerator generator) throws GeneralSecurityException {

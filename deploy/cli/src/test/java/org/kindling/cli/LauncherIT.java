@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.cli.node.GarbageCollector;
 import org.kindling.cli.node.PeerProcess;
 import org.kindling.tracker.Patience;
 
@@ -30,6 +31,9 @@ import org.kindling.tracker.Patience;
 final class LauncherIT {
     private static final String LAUNCHER = "deploy/kindling";
     private static final String RUNNING = "running ";
+
+    private static final List<String> JAVA_VARIABLES =
+            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     @TempDir
     private Path temporary;
@@ -233,7 +237,6 @@ final class LauncherIT {
     @Test
     void aPeerHasItsOwnArchiveAndTheOptionsThatCommandsGiveTheirPeers() throws Exception {
         runToItsEnd("version");
-        program("bin/uname", "echo Linux x86_64");
         Path peer = Files.createFile(builds().get(0).resolve("classes-17.0.1-peer.jsa"));
         Path other = Files.createFile(builds().get(0).resolve("classes-17.0.1-other.jsa"));
         String launcher = builds().get(0).resolve("bin/kindling").toString();
@@ -241,7 +244,7 @@ final class LauncherIT {
         assertThat(output(start(Map.of(), launcher, "peer")))
                 .contains(
                         " -XX:SharedArchiveFile=" + peer,
-                        String.join(" ", PeerProcess.COMPILER_OPTIONS) + " "
+                        String.join(" ", PeerProcess.COMPILER_OPTIONS) + " -XX:+UseSerialGC "
                                 + String.join(" ", PeerProcess.MEMORY_OPTIONS) + " -cp ",
                         "/lib/kindling-peer-command.jar ");
         assertThat(output(start(Map.of(), launcher, "status"))).contains(" -XX:SharedArchiveFile=" + other);
@@ -251,7 +254,6 @@ final class LauncherIT {
     @CsvSource({"sync, true", "throughput, true", "propagation, true", "signatures, false", "tracker, false"})
     void benchmarksOfPeersCompileLikeAPeer(String benchmark, boolean isLikeAPeer) throws Exception {
         runToItsEnd("version");
-        program("bin/uname", "echo Linux x86_64");
         String launcher = builds().get(0).resolve("bin/kindling").toString();
 
         String command = output(start(Map.of(), launcher, "bench", benchmark));
@@ -260,6 +262,66 @@ final class LauncherIT {
                 .as(command)
                 .isEqualTo(isLikeAPeer);
         assertThat(command).doesNotContain("-Xms16m");
+    }
+
+    @Test
+    void aPeerKeepsTheOptimisingCompilerWhereNativeCodeDoesNotLoad() throws Exception {
+        runToItsEnd("version");
+        program("jdk/bin/java", "case $* in *.NativeCode) exit 1; esac", "echo \"$*\"");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+        String quickOnly = PeerProcess.COMPILER_OPTIONS.get(0);
+
+        String afterTrial = output(start(Map.of(), launcher, "peer"));
+        Files.createFile(builds().get(0).resolve("classes-17.0.1.native"));
+
+        assertThat(afterTrial).contains("Main peer").doesNotContain(quickOnly);
+        assertThat(output(start(Map.of(), launcher, "peer"))).contains(quickOnly);
+        assertThat(output(start(Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=other"), launcher, "peer")))
+                .doesNotContain(quickOnly);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:+UseG1GC, true",
+        "-Xmx1g -XX:+UseZGC, true",
+        "@options, true",
+        "-XX:+UseSerialGC, false",
+        "-XX:+UseCompressedOops -XX:+DisableExplicitGC -Dmail=a@b, false"
+    })
+    void aCollectorOfTheUserWinsInCommandsAndTheirChildren(String options, boolean isChosen) throws Exception {
+        runToItsEnd("version");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+
+        for (String variable : JAVA_VARIABLES) {
+            String command = output(start(Map.of(variable, options), launcher, "peer"));
+
+            assertThat(command.contains("-XX:+UseSerialGC")).as(command).isNotEqualTo(isChosen);
+            assertThat(GarbageCollector.isChosenIn(Map.of(variable, options))).isEqualTo(isChosen);
+        }
+    }
+
+    /** With a real JVM, which warns about a young generation that is larger than its heap, and fails with no heap. */
+    @ParameterizedTest
+    @CsvSource({"-XX:+UseSerialGC -Xmx32m -Xmn64m, [warning]", "-Xmx1k, Error occurred"})
+    void messagesOfTheJvmStayOutOfStandardOutput(String options, String message) throws Exception {
+        runToItsEnd("version");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+        Map<String, String> settings =
+                Map.of("JAVA_HOME", System.getProperty("java.home"), "KINDLING_JAVA_OPTS", options);
+
+        assertThat(output(start(settings, "sh", "-c", "\"$0\" version 2>/dev/null", launcher)))
+                .isEmpty();
+        assertThat(output(start(settings, launcher, "version"))).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LANG, xx_XX.UTF-8, C.UTF-8", "LC_ALL, xx_XX.UTF-8, C.UTF-8", "LANG, C.UTF-8, unchanged"})
+    void aLocaleThatIsNotInstalledCountsAsNone(String variable, String locale, String used) throws Exception {
+        runToItsEnd("version");
+        program("jdk/bin/java", "echo \"${LC_ALL:-unchanged}\"");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+
+        assertThat(output(start(Map.of(variable, locale), launcher, "version"))).endsWith(used + "\n");
     }
 
     private void touchSources() throws IOException {
@@ -310,6 +372,7 @@ final class LauncherIT {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
         environment.keySet().removeAll(List.of("LC_ALL", "LC_CTYPE", "LANG", "KINDLING_JAVA_OPTS"));
+        environment.keySet().removeAll(JAVA_VARIABLES);
         environment.put("JAVA_HOME", root.resolve("jdk").toString());
         environment.put("PATH", root.resolve("bin") + ":" + environment.get("PATH"));
         environment.putAll(settings);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.Leftovers;
+import org.kindling.cli.node.NativeCode;
 import org.kindling.cli.node.PeerProcess;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.option.WaitOption;
@@ -77,7 +78,7 @@ record StallBench(int slots, int starts, Path folder, Consumer<String> progress)
         Path figures = folder.resolve(peer + ".figures");
         ProcessBuilder java =
                 StartupBench.java(program).redirectErrorStream(true).redirectOutput(log.toFile());
-        java.command().addAll(1, PeerProcess.COMPILER_OPTIONS);
+        java.command().addAll(1, NativeCode.loads() ? PeerProcess.COMPILER_OPTIONS : List.of());
         java.command().addAll(List.of(folder.resolve(peer).toString(), figures.toString()));
         java.command().addAll(List.of(more));
         if (Leftovers.start(java).onExit().join().exitValue() != 0) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.node.GarbageCollector;
 import org.kindling.cli.node.PeerProcess;
 import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.node.StartFailed;
@@ -123,12 +124,11 @@ final class StartupBench {
 
     /** A JVM with the class path of this one. */
     static ProcessBuilder java(Class<?> program) {
-        return new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                program.getName());
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(GarbageCollector.options());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
+        return new ProcessBuilder(command);
     }
 
     private static double median(List<Double> seconds) {

@@ -1,5 +1,6 @@
 package org.kindling.cli.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.cli.node.GarbageCollector;
 import org.kindling.cli.node.Leftovers;
 
 /** A tracker to measure: a program that is started anew for each load, or a tracker that is already running. */
@@ -48,7 +50,7 @@ public final class TrackerSubject {
         String launcher = System.getProperty(LAUNCHER);
         if (launcher == null) {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.add("-XX:+UseSerialGC");
+            command.addAll(GarbageCollector.options());
             command.addAll(List.of("-cp", System.getProperty("java.class.path"), "org.kindling.cli.Main"));
         } else {
             command.add(launcher);
@@ -146,7 +148,7 @@ public final class TrackerSubject {
             return Optional.of(path.toString()).filter(there -> Files.isExecutable(path));
         }
         String folders = Optional.ofNullable(System.getenv("PATH")).orElse("");
-        for (String folder : folders.split(":", -1)) {
+        for (String folder : folders.split(File.pathSeparator, -1)) {
             Path program = Path.of(folder, nameOrPath);
             if (Files.isExecutable(program)) {
                 return Optional.of(program.toString());

@@ -13,6 +13,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.ClassArchives;
+import org.kindling.cli.node.NativeCode;
 import org.kindling.peer.shell.disk.ScratchFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,6 +60,10 @@ public final class ShareClassesCommand implements Runnable {
             throw new IllegalStateException(archives + " has no directory");
         }
         try {
+            Files.deleteIfExists(archives.nativeMark());
+            if (NativeCode.loads()) {
+                Files.createFile(archives.nativeMark());
+            }
             // Not in the system's temporary directory, so that the archives can be moved.
             try (ScratchFolder folder = ScratchFolder.in(home, "training")) {
                 Training training = new Training(Path.of(property(LAUNCHER)), folder.path());
@@ -103,6 +108,7 @@ public final class ShareClassesCommand implements Runnable {
     }
 
     private static CommandFailed withoutLauncher() {
-        return new CommandFailed(ExitCode.USAGE, "share-classes works only when started by the script bin/kindling");
+        return new CommandFailed(
+                ExitCode.USAGE, "share-classes works only when started by the script bin/kindling, so not on Windows");
     }
 }

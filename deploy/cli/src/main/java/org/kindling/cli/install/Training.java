@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.network.StakeNetwork;
+import org.kindling.cli.node.GarbageCollector;
 import org.kindling.cli.node.Leftovers;
 import org.kindling.protocol.crypto.KeyPair;
 
@@ -109,13 +110,10 @@ final class Training {
 
     /** @param name of the list of its classes */
     private Process recording(String name, String... arguments) throws IOException {
-        return start(
-                List.of(
-                        "-XX:DumpLoadedClassList=" + list(name).getFileName(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1"),
-                ProcessBuilder.Redirect.PIPE,
-                arguments);
+        List<String> options = new ArrayList<>(GarbageCollector.options());
+        options.add("-XX:DumpLoadedClassList=" + list(name).getFileName());
+        options.add("-XX:TieredStopAtLevel=1");
+        return start(options, ProcessBuilder.Redirect.PIPE, arguments);
     }
 
     private Path list(String name) {

@@ -14,6 +14,11 @@ public record ClassArchives(Path tracker, Path peer, Path otherCommands) {
                         Path.of(prefix + "-other.jsa")));
     }
 
+    /** A file whose existence tells the launcher that the native cryptography loads in this JVM. */
+    public Path nativeMark() {
+        return peer.resolveSibling(String.valueOf(peer.getFileName()).replaceFirst("-peer\\.jsa$", ".native"));
+    }
+
     /** The class path with which the launcher starts peers; their archive works with no other. */
     public Path peerJar() {
         return peer.resolveSibling("lib").resolve("kindling-peer-command.jar");

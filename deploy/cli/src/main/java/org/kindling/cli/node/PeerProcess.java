@@ -9,7 +9,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.kindling.protocol.crypto.SignatureRule;
 
 /** A peer in its own operating-system process, started from the class path of this one. */
 public record PeerProcess(Process process) {
@@ -45,8 +44,8 @@ public record PeerProcess(Process process) {
         command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-Xmx256m"));
         // As in the launcher, the options of an operator replace the defaults, with which they could conflict.
         if (System.getenv("KINDLING_JAVA_OPTS") == null) {
-            command.addAll(MEMORY_OPTIONS);
-            command.addAll(SignatureRule.available().size() > 1 ? COMPILER_OPTIONS : List.of());
+            command.addAll(GarbageCollector.isChosenIn(System.getenv()) ? List.of() : MEMORY_OPTIONS);
+            command.addAll(NativeCode.loads() ? COMPILER_OPTIONS : List.of());
         }
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(ClassArchives.ofLauncher()
@@ -91,7 +90,7 @@ public record PeerProcess(Process process) {
         }
     }
 
-    /** Sends SIGTERM, and SIGKILL after 15 seconds. */
+    /** Sends SIGTERM, and SIGKILL after 15 seconds. Windows ends the process at once, which a peer survives. */
     public void close() {
         process.destroy();
         try {

@@ -5,11 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
-import java.util.Set;
 import org.kindling.cli.node.Await;
 import org.kindling.peer.shell.disk.Draft;
+import org.kindling.peer.shell.disk.FileAccess;
 
 /** Creates files that must not exist yet. A file is either complete and on disk, or it does not exist. */
 public final class NewFile {
@@ -64,10 +63,8 @@ public final class NewFile {
     }
 
     private static void fill(Path file, byte[] content, String permissions) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)))) {
+        try (FileChannel channel =
+                FileAccess.open(file, permissions, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer rest = ByteBuffer.wrap(content);
             while (rest.hasRemaining()) {
                 channel.write(rest);

@@ -29,6 +29,9 @@ record ServerUse(ProcessHandle process) {
 
     private long bytes(String field) throws IOException {
         Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+        if (!Files.isDirectory(Path.of("/proc/self"))) {
+            throw new IOException("the memory of a process can be measured only on Linux");
+        }
         for (String line : Files.readAllLines(status)) {
             if (line.startsWith(field)) {
                 return Long.parseLong(line.replaceAll("[^0-9]", "")) * KIB;

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.kindling.peer.shell.disk.FileAccess;
 
 /**
  * Measures trackers: answers per second of CPU time, response times, and memory per registered peer.
@@ -61,8 +61,8 @@ public final class TrackerBench {
      */
     public static void writeWhitelist(Path folder) throws IOException {
         Path file = Files.write(folder.resolve(TrackerSubject.WHITELIST), new AnnounceLoad().whitelist());
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        FileAccess.set(file, "rw-r--r--");
+        FileAccess.set(folder, "rwxr-xr-x");
     }
 
     /** Measures each tracker. */

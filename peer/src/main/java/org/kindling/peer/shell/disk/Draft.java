@@ -6,7 +6,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -118,7 +117,7 @@ public final class Draft implements AutoCloseable {
     public void overwrite() throws IOException {
         scratch.whileOpen(() -> {
             for (Path entry : entries()) {
-                Files.move(entry, target(entry), StandardCopyOption.ATOMIC_MOVE);
+                PrivateFiles.rename(entry, target(entry));
             }
             PrivateFiles.syncFolder(scratch.path());
         });

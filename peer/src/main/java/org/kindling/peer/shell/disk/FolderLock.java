@@ -22,7 +22,7 @@ import java.util.Set;
 public final class FolderLock implements Closeable {
     static final String NAME = "lock";
     private static final int PID_DIGITS_MAX = 10;
-    private static final long REST = Long.MAX_VALUE - 1;
+    private static final long WINDOWS_FIRST = 1L << 30;
 
     /**
      * The locks of this process; it must not open these files again. Rationale: closing any descriptor of a file
@@ -102,7 +102,7 @@ public final class FolderLock implements Closeable {
             FileChannel channel = PrivateFiles.openOrCreate(file);
             boolean isLocked = false;
             try {
-                isLocked = channel.tryLock(0, 1, false) != null;
+                isLocked = channel.tryLock(first(file), 1, false) != null;
             } finally {
                 if (!isLocked) {
                     channel.close();
@@ -117,7 +117,7 @@ public final class FolderLock implements Closeable {
         channel.truncate(0);
         channel.write(ByteBuffer.wrap(pid().getBytes(StandardCharsets.US_ASCII)));
         tidying.run();
-        channel.lock(1, REST, false);
+        channel.lock(first(file) + 1, rest(file), false);
     }
 
     /** Whether another running process has locked and cleaned this directory. */
@@ -134,8 +134,17 @@ public final class FolderLock implements Closeable {
 
     private static boolean isHeld(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            return channel.tryLock(1, REST, true) == null;
+            return channel.tryLock(first(file) + 1, rest(file), true) == null;
         }
+    }
+
+    /** Where the locked bytes begin. On Windows beyond the content, which others could not read otherwise. */
+    private static long first(Path file) {
+        return FileAccess.isOnWindows(file) ? WINDOWS_FIRST : 0;
+    }
+
+    private static long rest(Path file) {
+        return Long.MAX_VALUE - 1 - first(file);
     }
 
     private static String holder(Path file) throws IOException {

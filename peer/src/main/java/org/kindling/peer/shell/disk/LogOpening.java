@@ -76,7 +76,7 @@ record LogOpening(
                 reportSkipped(result, "they are at the end of a long log, which is not rewritten");
                 return new Opened<>(log, result.frames());
             }
-            if (result.gaps().isEmpty() || !rewrite(log, result)) {
+            if (result.gaps().isEmpty() || !prepareWithoutGaps(log, result)) {
                 return new Opened<>(log, result.frames());
             }
         } catch (IOException | RuntimeException e) {
@@ -84,6 +84,7 @@ record LogOpening(
             throw e;
         }
         file.close();
+        replace();
         return open(reading, start);
     }
 
@@ -96,20 +97,30 @@ record LogOpening(
         }
     }
 
+    /** Creates or replaces a log that is not open. */
+    void create(List<byte[]> contents) throws IOException {
+        prepare(contents);
+        replace();
+    }
+
     /**
-     * Writes a log with these contents to a temporary file, then replaces the old one.
+     * Writes a log with these contents to a temporary file, for {@link #replace}.
      *
      * @return the place of each content
      */
-    List<LogFrame.Place> create(List<byte[]> contents) throws IOException {
+    List<LogFrame.Place> prepare(List<byte[]> contents) throws IOException {
         List<LogFrame.Place> places = new ArrayList<>();
         PrivateFiles.deletingOnFailure(temporary(), () -> {
             try (FrameLog log = begin(temporary())) {
                 places.addAll(log.append(contents, LogFrame.Content::of));
             }
-            PrivateFiles.replace(temporary(), path);
         });
         return places;
+    }
+
+    /** Replaces the log with the temporary file. It must be closed, because Windows replaces no open file. */
+    void replace() throws IOException {
+        PrivateFiles.deletingOnFailure(temporary(), () -> PrivateFiles.replace(temporary(), path));
     }
 
     private Path temporary() {
@@ -183,8 +194,8 @@ record LogOpening(
         }
     }
 
-    /** @return whether the log was rewritten; if there is no space for that, the gaps stay and are skipped */
-    private <T> boolean rewrite(FrameLog log, FrameScan.Result<T> result) {
+    /** @return whether the temporary file was written; if there is no space for it, the gaps stay and are skipped */
+    private <T> boolean prepareWithoutGaps(FrameLog log, FrameScan.Result<T> result) {
         try {
             Path aside = QuarantineFile.next(path, "corrupt");
             PrivateFiles.deletingOnFailure(temporary(), () -> {
@@ -192,7 +203,6 @@ record LogOpening(
                     copyWhole(log, result.frames(), temporary);
                 }
                 PrivateFiles.keep(path, aside);
-                PrivateFiles.replace(temporary(), path);
             });
             for (FrameScan.Gap gap : result.gaps()) {
                 report(

@@ -214,8 +214,14 @@ final class OwnLog implements Closeable {
             kept.add(OwnLogEntry.of(signed));
         }
         latestFinals.stream().map(OwnLogEntry::of).forEach(kept::add);
-        List<LogFrame.Place> written = opening.create(kept);
+        List<LogFrame.Place> written = opening.prepare(kept);
         log.close();
+        try {
+            opening.replace();
+        } catch (IOException e) {
+            log = load();
+            throw e;
+        }
         long newest = written.isEmpty()
                 ? LogHeader.BYTES
                 : written.get(written.size() - 1).offset();

@@ -4,18 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipal;
-import java.util.EnumSet;
-import java.util.Locale;
-import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Files that only their owner may read, and the steps that make changes survive a power cut.
@@ -24,20 +18,22 @@ import java.util.Set;
  * OSDI 2014).
  */
 public final class PrivateFiles {
-    private static final boolean HAS_PERMISSIONS =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-    private static final Set<PosixFilePermission> OTHERS_MAY = EnumSet.complementOf(EnumSet.of(
-            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE));
+    private static final String FILE = "rw-------";
+    private static final String FOLDER = "rwx------";
 
-    private static final Set<PosixFilePermission> MAY_WRITE = EnumSet.of(
-            PosixFilePermission.OWNER_WRITE, PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
+    /** How often, and at which interval, a file is tried again that another program has open on Windows. */
+    private static final int REPLACE_ATTEMPTS_MAX = 40;
+
+    private static final long REPLACE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private PrivateFiles() {}
 
     /** Creates this directory for its owner only; removes the permissions of others if it exists. */
     public static void createFolder(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
-            restrict(folder, "rwx------");
+            if (isOpenToOthers(folder)) {
+                FileAccess.set(folder, FOLDER);
+            }
             return;
         }
         Path parent = folder.toAbsolutePath().getParent();
@@ -49,22 +45,19 @@ public final class PrivateFiles {
 
     /** Creates a directory for its owner only, in one that must exist. */
     static void createChild(Path folder) throws IOException {
-        Files.createDirectory(folder, permissions("rwx------"));
+        FileAccess.createFolder(folder, FOLDER);
     }
 
     /** Creates an empty file that only its owner may read; an existing one is deleted first. */
     public static FileChannel create(Path file) throws IOException {
         Files.deleteIfExists(file);
-        return FileChannel.open(
-                file, EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions("rw-------"));
+        return FileAccess.open(file, FILE, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
     /** Opens a file that only its owner may read; creates it if it is missing. */
     static FileChannel openOrCreate(Path file) throws IOException {
-        return FileChannel.open(
-                file,
-                EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
-                permissions("rw-------"));
+        return FileAccess.open(
+                file, FILE, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     /** Writes and syncs a new file; if that fails, the file is deleted. */
@@ -99,10 +92,25 @@ public final class PrivateFiles {
         }
     }
 
-    /** Atomically and durably replaces a file with a finished one. */
+    /** Atomically and durably replaces a file, which this process must not have open, with a finished one. */
     public static void replace(Path finished, Path target) throws IOException {
-        Files.move(finished, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        rename(finished, target);
         syncFolder(target);
+    }
+
+    /** Rationale for the attempts: Windows refuses while a command or a virus scanner reads one of the files. */
+    static void rename(Path finished, Path target) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Files.move(finished, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                return;
+            } catch (FileSystemException e) {
+                if (!FileAccess.isOnWindows(target) || attempt == REPLACE_ATTEMPTS_MAX) {
+                    throw e;
+                }
+                LockSupport.parkNanos(REPLACE_PAUSE_NANOS);
+            }
+        }
     }
 
     /** Gives a file a second name, so that the first can be replaced. */
@@ -118,7 +126,7 @@ public final class PrivateFiles {
 
     /** Makes the entries of a file's directory durable. */
     static void syncFolder(Path file) throws IOException {
-        if (System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows")) {
+        if (FileAccess.isOnWindows(file)) {
             return;
         }
         Path folder = file.toAbsolutePath().getParent();
@@ -149,10 +157,7 @@ public final class PrivateFiles {
         try (Draft draft = Draft.beside(target)) {
             Path fresh = draft.of(target);
             write(fresh, content);
-            UserPrincipal owner = Files.getOwner(target);
-            if (!Files.getOwner(fresh).equals(owner)) {
-                Files.setOwner(fresh, owner);
-            }
+            FileAccess.giveToOwnerOf(target, fresh);
             draft.overwrite();
         }
     }
@@ -174,7 +179,7 @@ public final class PrivateFiles {
 
     /** Whether every user of this machine can read a file, as some service managers provide it. */
     public static boolean isReadableByAll(Path file) throws IOException {
-        return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+        return FileAccess.hasAny(file, "------r--");
     }
 
     /**
@@ -185,34 +190,18 @@ public final class PrivateFiles {
         Path folder = file.toRealPath().getParent();
         boolean isLinked =
                 folder != null && String.valueOf(folder.getFileName()).startsWith("..");
-        return isLinked
-                || !Files.isWritable(file)
-                || Files.getPosixFilePermissions(file).stream().noneMatch(MAY_WRITE::contains);
+        return isLinked || !Files.isWritable(file) || !FileAccess.hasAny(file, "-w--w--w-");
     }
 
-    /** Whether others may read, write or run this file. */
+    /** Whether POSIX permissions let others read, write or run this file. */
     static boolean isOpenToOthers(Path file) throws IOException {
-        if (!HAS_PERMISSIONS || !Files.exists(file)) {
-            return false;
-        }
-        Set<PosixFilePermission> granted = Files.getPosixFilePermissions(file);
-        return granted.stream().anyMatch(OTHERS_MAY::contains);
+        return Files.exists(file) && FileAccess.hasAny(file, "---rwxrwx");
     }
 
     /** Removes the permissions of others. */
     static void restrict(Path file) throws IOException {
-        restrict(file, "rw-------");
-    }
-
-    private static void restrict(Path file, String text) throws IOException {
-        if (isOpenToOthers(file)) {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(text));
+        if (isOpenToOthers(file) || FileAccess.isOnWindows(file)) {
+            FileAccess.set(file, FILE);
         }
-    }
-
-    private static FileAttribute<?>[] permissions(String text) {
-        return HAS_PERMISSIONS
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))}
-                : new FileAttribute<?>[0];
     }
 }

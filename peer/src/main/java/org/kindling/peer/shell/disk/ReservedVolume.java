@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import org.mapdb.volume.ByteBufferVol;
+import org.mapdb.volume.FileChannelVol;
+import org.mapdb.volume.Volume;
 
 /**
  * A memory-mapped file for MapDB, in slices of one mebibyte, whose disk space is reserved before it is mapped.
@@ -32,7 +34,11 @@ final class ReservedVolume extends ByteBufferVol {
         this.slices = new ByteBuffer[0];
     }
 
-    static ReservedVolume open(Path file) throws IOException {
+    /** On Windows the file is not mapped: it could not be deleted until the garbage collector has ended the mapping. */
+    static Volume open(Path file) throws IOException {
+        if (FileAccess.isOnWindows(file)) {
+            return new FileChannelVol(file.toFile(), /* readOnly= */ false, /* fileLockWait= */ 0, SLICE_SHIFT, 0);
+        }
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         ReservedVolume volume = new ReservedVolume(file, channel);

@@ -16,8 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary directory with a unique name, created exclusively and readable by its owner only. It is locked while its
- * process runs; the next one that is created beside it deletes those of killed processes. Thread-safe.
+ * A temporary directory with a unique name, created exclusively and readable by its owner only; on Windows it has the
+ * ACL of its parent. It is locked while its process runs; the next one that is created beside it deletes those of
+ * killed processes. Thread-safe.
  */
 public final class ScratchFolder implements AutoCloseable {
     private static final String PREFIX = "kindling-";
@@ -133,6 +134,10 @@ public final class ScratchFolder implements AutoCloseable {
             }
         } catch (IOException e) {
             // The lock ends with the process, and its file is deleted.
+        }
+        if (FileAccess.isOnWindows(path)) {
+            // There the file of the lock, and so its directory, may remain until it is closed.
+            delete(path);
         }
     }
 

@@ -15,6 +15,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 public final class JsonClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int INDEXING_RETRIES_MAX = 10;
+    private static final long RETRY_SECONDS = 1;
+    private static final CountDownLatch NEVER = new CountDownLatch(1);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -83,7 +86,7 @@ public final class JsonClient {
 
     private void pause() throws IOException {
         try {
-            TimeUnit.SECONDS.sleep(1);
+            NEVER.await(RETRY_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }

@@ -21,7 +21,7 @@ public final class CommandFailed extends RuntimeException {
     }
 
     public CommandFailed(ExitCode exitCode, String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(Redaction.of(message), cause);
         this.exitCode = exitCode;
         this.reason = Slug.of(exitCode);
     }

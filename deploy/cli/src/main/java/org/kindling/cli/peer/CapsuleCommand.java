@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
-import org.kindling.cli.QrText;
 import org.kindling.cli.network.ZoneFile;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.OverwriteOption;
@@ -87,7 +86,7 @@ public final class CapsuleCommand implements Runnable {
         }
         printer.line(capsule);
         if (isQr) {
-            printer.line(QrText.of(capsule));
+            printer.qr(capsule);
         }
     }
 

@@ -54,6 +54,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class UdpFront {
     private static final Logger LOG = LoggerFactory.getLogger(UdpFront.class);
+    private static final long NO_TIMER = -1;
     private static final int SECRET_BYTES = 32;
     private static final int WAITING_BYTES = 1 << 20;
     private static final long ADDRESSES_MILLIS = 30_000;
@@ -67,7 +68,7 @@ public final class UdpFront {
     private final Channel channel;
     private final AddressSockets sockets;
     private final Vertx vertx;
-    private long addressTimer;
+    private long addressTimer = NO_TIMER;
 
     private UdpFront(Channel channel, AddressSockets sockets, Vertx vertx) {
         this.channel = channel;

@@ -31,6 +31,7 @@ import org.kindling.protocol.identity.NetworkId;
  */
 final class DhtSeed {
     private static final String ANY_IPV4 = "0.0.0.0";
+    private static final long NO_TIMER = -1;
 
     private final Vertx vertx;
     private final Context context;
@@ -42,7 +43,7 @@ final class DhtSeed {
     private @Nullable DatagramSocket socket;
     private @Nullable DhtNode node;
     private String remark = "";
-    private long timer;
+    private long timer = NO_TIMER;
     private boolean isClosed;
 
     /** @param entryNodes names or addresses of other nodes */

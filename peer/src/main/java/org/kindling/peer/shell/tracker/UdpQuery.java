@@ -30,6 +30,7 @@ import org.kindling.protocol.identity.Endpoint;
 final class UdpQuery {
     private static final int HEADER_BYTES = 8;
     private static final int ANNOUNCED = 1;
+    private static final long NO_TIMER = -1;
 
     private final Vertx vertx;
     private final Timeouts timeouts;
@@ -39,8 +40,7 @@ final class UdpQuery {
     private final Runnable answered;
     private final Promise<SwarmReply> answer = Promise.promise();
     private int transactionId;
-    private long deadline;
-    private long retransmission;
+    private long retransmission = NO_TIMER;
     private int transmissions;
     private boolean isConnecting;
     private boolean hasConnected;
@@ -92,7 +92,7 @@ final class UdpQuery {
                     new TrackerFailure(Kind.NO_ANSWER.with("too many trackers are being asked at once")));
         }
         transactionId = opened.get();
-        deadline = vertx.setTimer(timeouts.wholeMillis(), late -> fail(Kind.NO_ANSWER.with("no answer in time")));
+        long deadline = vertx.setTimer(timeouts.wholeMillis(), late -> fail(Kind.NO_ANSWER.with("no answer in time")));
         answer.future().onComplete(over -> {
             vertx.cancelTimer(deadline);
             vertx.cancelTimer(retransmission);

@@ -133,9 +133,20 @@ public record TrackerUrl(Language language, String text, String host, int port, 
      */
     public boolean canKnow(IpAddress peer) {
         Optional<IpAddress> own = IpAddress.parse(host);
-        boolean isPrivate = own.map(address -> !address.isPublic())
-                .orElseGet(() -> PRIVATE_NAME.matcher(host).matches());
+        if (own.isPresent()) {
+            return own.get().canKnow(peer);
+        }
+        boolean isPrivate = PRIVATE_NAME.matcher(host).matches();
         return peer.isPublic() || (!peer.isUnspecified() && (isOnThisMachine() || (isPrivate && !peer.isLoopback())));
+    }
+
+    /** As {@link #canKnow(IpAddress)}; if the text is no tracker URL, whether the address is public. */
+    public static boolean canKnow(String text, IpAddress peer) {
+        try {
+            return parse(text).canKnow(peer);
+        } catch (IllegalArgumentException e) {
+            return peer.isPublic();
+        }
     }
 
     /** Whether the URL names this machine: {@code localhost} or a loopback address. */

@@ -143,6 +143,14 @@ public record IpAddress(Bytes bytes) {
     }
 
     /**
+     * Whether a host at this address can know a peer at the other one: a private address only if it is private itself,
+     * and a loopback address only if it is on this machine.
+     */
+    public boolean canKnow(IpAddress other) {
+        return other.isPublic() || (!other.isUnspecified() && (isLoopback() || (!isPublic() && !other.isLoopback())));
+    }
+
+    /**
      * Whether the address is globally reachable: not this host or network, loopback, private, shared, link-local,
      * multicast or reserved (RFC 6890, RFC 4193, RFC 4291, RFC 6598). Documentation and benchmark ranges count as
      * public: no host uses them, and examples and simulations need addresses that behave like public ones.

@@ -259,7 +259,7 @@ public final class DhtNode {
             boolean isFirst = table.size() == 0;
             table.answered(new DhtContact(reply.sender(), from), nowMillis);
             if (query.lookup() != null) {
-                query.lookup().answered(from, reply);
+                query.lookup().answered(from, credible(reply, from));
             } else if (isFirst) {
                 search(nowMillis); // the peer could not be announced to anybody before
             }
@@ -267,6 +267,30 @@ public final class DhtNode {
             query.lookup().failed(from);
         }
         continueLookups(nowMillis);
+    }
+
+    /**
+     * The reply without the addresses that a host at this endpoint cannot know, and without system services.
+     *
+     * <p>Rationale: otherwise any node in the internet could direct this one at hosts behind its router, and this one
+     * would tell the internet about them.
+     */
+    private static DhtMessage.Reply credible(DhtMessage.Reply reply, Endpoint host) {
+        return new DhtMessage.Reply(
+                reply.transaction(),
+                reply.sender(),
+                reply.nodes().stream()
+                        .filter(node -> canName(host, node.endpoint()))
+                        .toList(),
+                reply.peers().stream().filter(peer -> canName(host, peer)).toList(),
+                reply.token());
+    }
+
+    private static boolean canName(Endpoint host, Endpoint named) {
+        return named.ip()
+                .filter(address -> address.isOpenToHearsay(named.port()))
+                .flatMap(address -> host.ip().map(source -> source.canKnow(address)))
+                .orElse(false);
     }
 
     private boolean isWithinRate(Endpoint from, long nowMillis) {
@@ -295,7 +319,10 @@ public final class DhtNode {
                     return;
                 }
                 int port = query.port() == 0 ? from.port() : query.port();
-                storedPeers.add(query.target(), new Endpoint(from.host(), port), nowMillis);
+                Endpoint announced = new Endpoint(from.host(), port);
+                if (canName(from, announced)) {
+                    storedPeers.add(query.target(), announced, nowMillis);
+                }
             }
             case UNKNOWN -> {
                 refuse(query, from, DhtMessage.Refusal.UNKNOWN_METHOD, "unknown method");
@@ -303,7 +330,8 @@ public final class DhtNode {
             }
             case PING -> {}
         }
-        datagrams.send(from, DhtCodec.write(new DhtMessage.Reply(query.transaction(), id, nodes, peers, token)));
+        DhtMessage.Reply reply = new DhtMessage.Reply(query.transaction(), id, nodes, peers, token);
+        datagrams.send(from, DhtCodec.write(credible(reply, from)));
         boolean isAsked =
                 openQueries.values().stream().anyMatch(open -> open.to().equals(from));
         if (!query.isReadOnly() && !isAsked && table.hasRoomFor(query.sender())) {

@@ -71,7 +71,8 @@ final class LanNeighbours implements ServiceListener {
     private static List<Endpoint> endpoints(ServiceInfo service) {
         List<Endpoint> endpoints = new ArrayList<>();
         for (InetAddress address : service.getInetAddresses()) {
-            if (endpoints.size() < ADDRESSES_MAX) {
+            boolean isOfAnotherMachine = !address.isLoopbackAddress() && !address.isAnyLocalAddress();
+            if (isOfAnotherMachine && endpoints.size() < ADDRESSES_MAX) {
                 endpoints.add(new Endpoint(address.getHostAddress(), service.getPort()));
             }
         }

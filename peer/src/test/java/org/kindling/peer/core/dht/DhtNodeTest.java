@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.bittorrent.DhtCodec;
+import org.kindling.protocol.bittorrent.DhtContact;
 import org.kindling.protocol.bittorrent.DhtKey;
 import org.kindling.protocol.bittorrent.DhtMessage;
 import org.kindling.protocol.bittorrent.DhtMessage.Method;
@@ -196,6 +199,45 @@ final class DhtNodeTest {
         assertThat(((DhtMessage.Reply) fresh).peers()).containsExactly(asker);
         assertThat(((DhtMessage.Reply) net.ask(1, asker, query(Method.GET_PEERS, 0, Bytes.EMPTY))).peers())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "198.51.100.1, 127.0.0.1:7000, false",
+        "198.51.100.1, 192.168.1.1:7000, false",
+        "198.51.100.1, 169.254.0.9:7000, false",
+        "198.51.100.1, 203.0.113.9:53, false",
+        "198.51.100.1, 203.0.113.9:7000, true",
+        "192.168.1.2, 127.0.0.1:7000, false",
+        "192.168.1.2, 192.168.1.1:7000, true",
+        "127.0.0.1, 127.0.0.2:7000, true"
+    })
+    void aNodeIsBelievedOnlyAboutAddressesThatItCanKnow(String host, String address, boolean isBelieved) {
+        Endpoint entry = new Endpoint(host, 6_881);
+        Endpoint named = Endpoint.parse(address);
+        SplittableRandom random = new SplittableRandom(1);
+        Map<Endpoint, DhtMessage> sent = new LinkedHashMap<>();
+        List<Endpoint> found = new ArrayList<>();
+        DhtNode node = new DhtNode(
+                new DhtNode.Settings(SWARM, 0, true),
+                random,
+                (to, datagram) -> sent.put(to, Net.decoded(datagram)),
+                (peers, answers) -> found.addAll(peers),
+                0);
+        node.setEntryNodes(List.of(entry));
+        node.search(0);
+
+        DhtMessage reply = new DhtMessage.Reply(
+                sent.get(entry).transaction(),
+                DhtKey.random(random),
+                List.of(new DhtContact(DhtKey.random(random), named)),
+                List.of(named),
+                Bytes.EMPTY);
+        node.received(entry, DhtCodec.write(reply), 1);
+        node.wake(2_000);
+
+        assertThat(sent.containsKey(named)).as("asked as a node").isEqualTo(isBelieved);
+        assertThat(found.contains(named)).as("found as a peer").isEqualTo(isBelieved);
     }
 
     @Test

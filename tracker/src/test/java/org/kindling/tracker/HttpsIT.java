@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.protocol.announce.Announce.Occasion;
 import org.kindling.protocol.announce.AnnounceJson;
@@ -172,6 +174,22 @@ final class HttpsIT {
         assertRefused(key, "does not belong to the certificate");
     }
 
+    @ParameterizedTest
+    @CsvSource({"RSA, UTF-8, true", "Ed25519, UTF-8, false", "RSA, UTF-16, false", "Ed25519, UTF-16LE, true"})
+    void oneFileMayHoldKeyAndChainAsAnEditorSavesThem(String algorithm, String charset, boolean isKeyFirst)
+            throws Exception {
+        authority.issueFor(algorithm, folder, MONTH, "localhost", "127.0.0.1");
+        String text = "\uFEFFnot ENCRYPTED\n" + Files.readString(isKeyFirst ? key : certificate) + "\n"
+                + Files.readString(isKeyFirst ? certificate : key);
+        certificate =
+                Files.writeString(folder.resolve("both.pem"), text.replace("\n", " \r\n"), Charset.forName(charset));
+        key = certificate;
+
+        try (SSLSocket client = connect(start())) {
+            assertThat(status(client)).isEqualTo("HTTP/1.1 200");
+        }
+    }
+
     @Test
     void refusesToStartWithoutReadableFiles() throws Exception {
         Path both = certificate;
@@ -180,12 +198,17 @@ final class HttpsIT {
 
         certificate = both;
         key = both;
-        assertRefused(both, "no readable RSA, ECDSA or Ed25519 key");
+        assertRefused(both, "no private key; name the file with the key");
+        key = Files.writeString(folder.resolve("notes.txt"), "no key");
+        assertRefused(key, "no readable RSA, ECDSA or Ed25519 key");
+        key = Files.write(folder.resolve("large.iso"), new byte[2 << 20]);
+        assertRefused(key, "longer than 1 MiB");
 
         key = folder.resolve("missing.pem");
         assertRefused(key, "does not exist");
 
-        Files.writeString(key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\n", US_ASCII);
+        Files.writeString(
+                key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n", US_ASCII);
         assertRefused(key, "is encrypted");
     }
 

@@ -7,6 +7,7 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -61,8 +62,12 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
         }
 
         private static Bytes read(Path file) throws InvalidCertificate {
-            try {
-                return Bytes.wrap(Files.readAllBytes(file));
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] content = in.readNBytes(Pem.BYTES_MAX + 1);
+                if (content.length > Pem.BYTES_MAX) {
+                    throw new IOException("it is longer than " + (Pem.BYTES_MAX >> 20) + " MiB, so it is no PEM file");
+                }
+                return Bytes.wrap(content);
             } catch (NoSuchFileException e) {
                 throw new InvalidCertificate("'" + file + "' does not exist", e);
             } catch (AccessDeniedException e) {
@@ -93,7 +98,8 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
     private static List<X509Certificate> chain(Path file, Bytes pem) throws InvalidCertificate {
         try {
             Collection<?> read = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.toArray()));
+                    .generateCertificates(
+                            new ByteArrayInputStream(Pem.certificates(pem).getBytes(StandardCharsets.US_ASCII)));
             if (!read.isEmpty()) {
                 return read.stream().map(X509Certificate.class::cast).toList();
             }
@@ -113,7 +119,12 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
             Vertx vertx, CertificateFiles files, Content content, List<X509Certificate> chain)
             throws InvalidCertificate {
         X509Certificate own = chain.get(0);
-        String text = new String(content.key().toArray(), StandardCharsets.ISO_8859_1);
+        String text = Pem.keys(content.key());
+        if (text.isEmpty() && files.key().equals(files.certificate())) {
+            throw new InvalidCertificate(
+                    "'" + files.key() + "' has a certificate but no private key; name the file with"
+                            + " the key, such as privkey.pem, with --tls-key FILE");
+        }
         if (text.contains("ENCRYPTED")) {
             throw new InvalidCertificate("the key in '" + files.key()
                     + "' is encrypted; store it without a passphrase: openssl pkey -in FILE -out FILE");
@@ -124,8 +135,8 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
             keys = own.getPublicKey() instanceof EdECKey
                     ? manager(edwardsKeys(text, chain))
                     : manager(new PemKeyCertOptions()
-                            .addCertValue(Buffer.buffer(content.certificate().toArray()))
-                            .addKeyValue(Buffer.buffer(content.key().toArray()))
+                            .addCertValue(Buffer.buffer(Pem.certificates(content.certificate())))
+                            .addKeyValue(Buffer.buffer(text))
                             .getKeyManagerFactory(vertx)
                             .getKeyManagers());
             key = keys.getPrivateKey(keys.getServerAliases(own.getPublicKey().getAlgorithm(), null)[0]);

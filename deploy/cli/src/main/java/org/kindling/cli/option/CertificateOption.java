@@ -21,7 +21,8 @@ public final class CertificateOption {
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
-            description = "PEM file with the private key of --tls-certificate, such as privkey.pem.")
+            description =
+                    "PEM file with the private key of --tls-certificate, such as privkey.pem (default: the file of --tls-certificate).")
     private @Nullable Path key;
 
     public boolean isGiven() {
@@ -33,9 +34,9 @@ public final class CertificateOption {
         if (certificate == null && key == null) {
             return options;
         }
-        if (certificate == null || key == null) {
-            throw new CommandFailed(ExitCode.USAGE, "--tls-certificate FILE and --tls-key FILE need each other");
+        if (certificate == null) {
+            throw new CommandFailed(ExitCode.USAGE, "--tls-key FILE needs --tls-certificate FILE");
         }
-        return options.with(new CertificateFiles(certificate, key));
+        return options.with(new CertificateFiles(certificate, key == null ? certificate : key));
     }
 }

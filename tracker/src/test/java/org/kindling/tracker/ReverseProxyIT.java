@@ -77,6 +77,10 @@ final class ReverseProxyIT {
                 "Forwarded: For=\"[2001:db8::7]:4711\"~proto=https | 2001:db8::7",
                 "Forwarded: for=198.51.100.1, proto=http~for=203.0.113.7~host=\"a,b\" | 203.0.113.7",
                 "Forwarded: for=203.0.113.7; X-Forwarded-For: 203.0.113.7 | 203.0.113.7",
+                "Forwarded: for=203.0.113.7, | 203.0.113.7",
+                "Forwarded: , for=203.0.113.7,, for=10.1.2.3~~proto=https~ | 203.0.113.7",
+                "Forwarded: for=203.0.113.7, proto=https | 127.0.0.1",
+                "X-Forwarded-For: 203.0.113.7,,10.1.2.3, | 203.0.113.7",
                 "Host: x | 127.0.0.1"
             })
     void theClientIsTheLastAddressThatIsNoTrustedProxy(String headers, String client) throws Exception {
@@ -101,7 +105,6 @@ final class ReverseProxyIT {
                 "Forwarded: for=198.51.100.1\r\nX-Forwarded-For: 203.0.113.7",
                 "Forwarded: for=\", for=203.0.113.7",
                 "Forwarded: for=203.0.113.7;host=\"x",
-                "Forwarded: for=203.0.113.7,",
                 "Forwarded: 203.0.113.7"
             })
     void headersThatContradictEachOtherAreRefused(String headers) throws Exception {

@@ -166,7 +166,7 @@ public final class Kindling implements AutoCloseable {
     }
 
     /** Stderr so far. */
-    String story() throws IOException {
+    public String story() throws IOException {
         return Files.readString(err);
     }
 

@@ -28,6 +28,7 @@ final class ClientAddresses {
     private final SharedAddress shared;
     private boolean hasWarnedOfSharing;
     private boolean hasWarnedOfStranger;
+    private boolean hasWarnedOfHeader;
 
     ClientAddresses(Doorway doorway, ConnectionLimiter connections, long nowMillis) {
         this.connections = connections;
@@ -73,9 +74,24 @@ final class ClientAddresses {
 
     /** The client's address. */
     SeenHost seen(HttpServerRequest request) {
-        return proxies.isEmpty()
-                ? connections.seen(request.connection())
-                : find(request).orElseGet(() -> connections.seen(request.connection()));
+        SeenHost sender = connections.seen(request.connection());
+        if (!hasWarnedOfHeader && isUntrustedProxy(sender, request)) {
+            hasWarnedOfHeader = true;
+            LOG.warn(
+                    "ignored the forwarded address in a request from {}, which is not a trusted proxy, so its clients"
+                            + " cannot find each other; if it is yours, add --trusted-proxy {} (said once)",
+                    sender,
+                    sender);
+        }
+        return proxies.isEmpty() ? sender : find(request).orElse(sender);
+    }
+
+    /** Rationale for local senders only: in the internet anyone can send such a header. */
+    private boolean isUntrustedProxy(SeenHost sender, HttpServerRequest request) {
+        return !isIntroduced
+                && sender.isNearby()
+                && ForwardedFor.isIn(request.headers())
+                && !proxies.contains(sender.ip());
     }
 
     private Optional<SeenHost> find(HttpServerRequest request) {

@@ -10,15 +10,15 @@ import org.kindling.protocol.identity.IpAddress;
 
 /**
  * The addresses that the proxies on the way of a request have added to its headers, in the order of the way: first what
- * the client sent itself, last what the nearest proxy added.
+ * the client sent itself, last what the nearest proxy added. Empty list elements are skipped (RFC 9110 §5.6.1.2).
  */
 final class ForwardedFor {
     private static final String OLD_HEADER = "X-Forwarded-For";
     private static final String HEADER = "Forwarded";
 
-    /** One parameter of a {@code Forwarded} header (RFC 7239 §4), and what follows it. */
+    /** One parameter of a {@code Forwarded} header (RFC 7239 §4) or none, and what follows it. */
     private static final Pattern PARAMETER = Pattern.compile(
-            "\\G[ \\t]*([!#$%&'*+.^_`|~0-9A-Za-z-]+)=(?:\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"|([^ \\t\",;]*+))[ \\t]*+([;,]|$)");
+            "\\G[ \\t]*+(?:([!#$%&'*+.^_`|~0-9A-Za-z-]++)=(?:\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"|([^ \\t\",;]*+)))?[ \\t]*+([;,]|$)");
 
     /** An address with or without a port; IPv6 may have brackets. */
     private static final Pattern NODE =
@@ -34,6 +34,7 @@ final class ForwardedFor {
     static List<String> old(MultiMap headers) {
         List<String> hops = new ArrayList<>();
         headers.getAll(OLD_HEADER).forEach(line -> hops.addAll(List.of(line.split(",", -1))));
+        hops.removeIf(String::isBlank);
         return hops;
     }
 
@@ -46,7 +47,7 @@ final class ForwardedFor {
     static Optional<List<String>> standard(MultiMap headers) {
         List<String> hops = new ArrayList<>();
         for (String line : headers.getAll(HEADER)) {
-            if (!line.isBlank() && !read(line, hops)) {
+            if (!read(line, hops)) {
                 return Optional.empty();
             }
         }
@@ -57,16 +58,19 @@ final class ForwardedFor {
     private static boolean read(String line, List<String> hops) {
         Matcher parameter = PARAMETER.matcher(line);
         String hop = "";
+        boolean isEmptyElement = true;
         boolean isOpen = true;
         int end = 0;
         while (isOpen && parameter.find()) {
             end = parameter.end();
-            if (parameter.group(1).equalsIgnoreCase("for")) {
+            isEmptyElement &= parameter.group(1) == null;
+            if ("for".equalsIgnoreCase(parameter.group(1))) {
                 hop = parameter.group(2) == null ? parameter.group(3) : parameter.group(2);
             }
-            if (!parameter.group(4).equals(";")) {
+            if (!parameter.group(4).equals(";") && !isEmptyElement) {
                 hops.add(hop);
                 hop = "";
+                isEmptyElement = true;
             }
             isOpen = !parameter.group(4).isEmpty();
         }

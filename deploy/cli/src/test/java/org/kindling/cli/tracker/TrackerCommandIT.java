@@ -3,6 +3,10 @@ package org.kindling.cli.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +22,23 @@ class TrackerCommandIT {
         System.arraycopy(more, 0, line, 4, more.length);
         try (Kindling tracker = Kindling.start(folder, line)) {
             return tracker.ready();
+        }
+    }
+
+    @Test
+    void theFirstForwardedHeaderOfAnUntrustedLocalProxyIsAnsweredWithTheOptionInTheLog() throws Exception {
+        try (Kindling tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--json")) {
+            URI announce = URI.create(tracker.ready().path("tracker").asText() + "/announce?port=7000&left=1&info_hash="
+                    + "h".repeat(20) + "&peer_id=" + "p".repeat(20));
+            HttpRequest forwarded = HttpRequest.newBuilder(announce)
+                    .header("X-Forwarded-For", "203.0.113.7")
+                    .build();
+            HttpClient client = HttpClient.newHttpClient();
+
+            client.send(forwarded, BodyHandlers.discarding());
+            client.send(forwarded, BodyHandlers.discarding());
+
+            assertThat(tracker.story()).containsOnlyOnce("add --trusted-proxy 127.0.0.1");
         }
     }
 

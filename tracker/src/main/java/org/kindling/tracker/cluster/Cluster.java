@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Cluster {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+    private static final long NO_TIMER = -1;
     private static final int WORKERS = 2;
     private static final long WORK_SECONDS_MAX = 120;
     private static final String RETRIES = "will retry";
@@ -59,8 +60,8 @@ public final class Cluster {
     private final ClusterMember clusterMember;
     private final ReplicaOutbox replicaOutbox;
     private final ReplicaInbox replicaInbox;
-    private long publishTimer;
-    private long readTimer;
+    private long publishTimer = NO_TIMER;
+    private long readTimer = NO_TIMER;
     private long dropped;
     private Future<Void> publishing = Future.succeededFuture();
     private Future<Void> reading = Future.succeededFuture();
@@ -102,8 +103,7 @@ public final class Cluster {
         ClusterMeters meters = new ClusterMeters(registry);
         EventLoopRelay eventLoopRelay =
                 new EventLoopRelay(vertx.getOrCreateContext(), options.limits().queuedMax());
-        return workers.executeBlocking(
-                        () -> ClusterMember.join(options, MemberListener.of(options), eventLoopRelay), false)
+        return workers.executeBlocking(() -> ClusterMember.join(options, eventLoopRelay), false)
                 .map(clusterMember -> new Cluster(vertx, directory, meters, options, clock, workers, clusterMember))
                 .compose(cluster -> cluster.start(eventLoopRelay))
                 .recover(refused -> workers.close().transform(closed -> Future.failedFuture(refused)));

@@ -17,6 +17,7 @@ import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryMergedListener;
 import com.hazelcast.spi.properties.ClusterProperty;
 import java.io.IOException;
+import java.net.BindException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,21 @@ final class ClusterMember {
         return of(start(options, memberListener, clusterListener), memberListener, clusterListener);
     }
 
+    /**
+     * Joins at the first free address of this machine among the members. Rationale for choosing again: another tracker
+     * that starts at the same moment may have found the same one free.
+     */
+    static ClusterMember join(ClusterOptions options, ClusterListener clusterListener) throws IOException {
+        for (int attempt = 0; attempt < options.members().size(); attempt++) {
+            try {
+                return join(options, MemberListener.of(options), clusterListener);
+            } catch (AddressTaken taken) {
+                LOG.debug("chooses another address: {}", taken.getMessage());
+            }
+        }
+        return join(options, MemberListener.of(options), clusterListener);
+    }
+
     private static HazelcastInstance start(
             ClusterOptions options, MemberListener memberListener, ClusterListener clusterListener) throws IOException {
         Config config = MemberConfig.of(options, memberListener);
@@ -102,6 +118,9 @@ final class ClusterMember {
                             + ": run the same version of Kindling on all machines",
                     refused);
         } catch (HazelcastException failed) {
+            if (failed.getCause() instanceof BindException) {
+                throw new AddressTaken(memberListener);
+            }
             throw new IOException(
                     "cannot start a cluster member at " + memberListener + " (" + failed.getMessage() + ")", failed);
         }
@@ -121,6 +140,15 @@ final class ClusterMember {
             throw new UnusableMember(
                     "the member of the cluster at " + memberListener + " ended at once (" + unusable.getMessage() + ")",
                     unusable);
+        }
+    }
+
+    /** Has no cause. Rationale: callers take a {@link BindException} for one of the tracker's own port. */
+    static final class AddressTaken extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        AddressTaken(MemberListener address) {
+            super(address + " is taken by another program; choose another port for the cluster");
         }
     }
 

@@ -9,8 +9,12 @@ import com.hazelcast.core.HazelcastInstance;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.kindling.protocol.Bytes;
@@ -54,6 +58,30 @@ final class ClusterMemberTest {
                 .hasMessageContaining("no map today");
 
         assertThat(running.getLifecycleService().isRunning()).isFalse();
+    }
+
+    @Test
+    void anAddressThatWasTakenAfterItWasChosenIsNamed() throws IOException {
+        MemberListener chosen = MemberListener.of(options);
+        try (ServerSocket faster = new ServerSocket(
+                chosen.port(), 1, InetAddress.getByName(chosen.ip().text()))) {
+            assertThatThrownBy(() -> ClusterMember.join(options, chosen, NO_LISTENER))
+                    .isInstanceOf(ClusterMember.AddressTaken.class)
+                    .hasMessageStartingWith(chosen + " is taken")
+                    .hasNoCause();
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void membersThatStartTogetherTakeDifferentAddresses() throws Exception {
+        ClusterOptions two = ClusterOptions.of(List.of(FreePort.place(), FreePort.place()));
+        FutureTask<ClusterMember> other = new FutureTask<>(() -> ClusterMember.join(two, NO_LISTENER));
+        new Thread(other).start();
+
+        ClusterMember one = ClusterMember.join(two, NO_LISTENER);
+
+        assertThat(one.memberListener()).isNotEqualTo(other.get().memberListener());
     }
 
     @Test

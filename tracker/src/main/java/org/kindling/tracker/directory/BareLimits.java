@@ -31,6 +31,7 @@ public record BareLimits(
         int namedUsual) {
     private static final int NAMED_MAX = 200;
     private static final int NAMED_USUAL = 50;
+    private static final int PEERS_PER_EMPTY_SWARM = 10;
 
     public BareLimits {
         Check.argument(peersMax >= 1, "the limit of peers must be positive");
@@ -88,6 +89,11 @@ public record BareLimits(
                 /* intervalMillisMin= */ 300_000,
                 /* leaseMillis= */ 2_700_000,
                 /* clockSlackMillis= */ 0);
+    }
+
+    /** Swarms without peers whose completed downloads are remembered; the one that is empty for longest goes first. */
+    public int emptySwarmsMax() {
+        return Math.max(1, peersMax / PEERS_PER_EMPTY_SWARM);
     }
 
     public BareLimits with(SwarmRule other) {

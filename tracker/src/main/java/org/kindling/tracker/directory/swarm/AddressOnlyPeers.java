@@ -2,8 +2,10 @@ package org.kindling.tracker.directory.swarm;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.bittorrent.AddressFamily;
 import org.kindling.protocol.bittorrent.CompactPeers;
@@ -32,6 +34,8 @@ public final class AddressOnlyPeers {
     private final AddressOnlySwarms swarms;
     private final HostTally hosts;
     private final HostTally neighbourhoods;
+    /** The completed downloads of swarms that have no peer now. */
+    private final Map<InfoHash, Integer> completedOfEmpty;
 
     public AddressOnlyPeers(BareLimits limits, GroupRule groups, RandomGenerator random) {
         this.limits = limits;
@@ -41,6 +45,7 @@ public final class AddressOnlyPeers {
         this.swarms = new AddressOnlySwarms(random.nextLong());
         this.hosts = new HostTally(random.nextLong());
         this.neighbourhoods = new HostTally(random.nextLong());
+        this.completedOfEmpty = new BoundedMap<>(limits.emptySwarmsMax());
     }
 
     public int size() {
@@ -73,6 +78,19 @@ public final class AddressOnlyPeers {
         return address.ip().isOpenToHearsay(address.port()) ? list(ask, address, nowMillis) : Optional.empty();
     }
 
+    /** Counts the download of a peer whose first announce here says that it has completed it. */
+    void countFirstAnnounce(SwarmRequest ask) {
+        int slot = slot(ask);
+        if (slot != PeerSlots.NONE) {
+            slots.swarm(slot).complete();
+        }
+    }
+
+    /** How many downloads were completed in a swarm that has no peer now. */
+    int completedOfEmpty(InfoHash hash) {
+        return completedOfEmpty.getOrDefault(hash, 0);
+    }
+
     boolean lists(SwarmRequest ask) {
         return slot(ask) != PeerSlots.NONE;
     }
@@ -101,15 +119,23 @@ public final class AddressOnlyPeers {
         }
     }
 
-    void drop(AddressOnlySwarm swarm) {
-        while (swarm.size() > 0) {
-            remove(swarm.last());
-        }
+    /** Forgets a swarm with its peers and its count. */
+    void drop(InfoHash hash) {
+        swarms.find(hash).ifPresent(swarm -> {
+            while (swarm.size() > 0) {
+                remove(swarm.last());
+            }
+        });
+        completedOfEmpty.remove(hash);
     }
 
     /** Removes the peers of all swarms that are not served. */
     void retain(SwarmRule served) {
-        swarms.all().stream().filter(swarm -> !served.serves(swarm.hash())).forEach(this::drop);
+        swarms.all().stream()
+                .map(AddressOnlySwarm::hash)
+                .filter(hash -> !served.serves(hash))
+                .forEach(this::drop);
+        completedOfEmpty.keySet().removeIf(hash -> !served.serves(hash));
     }
 
     /** The number of peers of the kinds that the reply may contain, including those that the client cannot dial. */
@@ -158,7 +184,7 @@ public final class AddressOnlyPeers {
             remove(slots.oldest());
         }
         InfoHash hash = ask.announce().infoHash();
-        AddressOnlySwarm swarm = swarms.find(hash).orElseGet(() -> swarms.add(hash));
+        AddressOnlySwarm swarm = swarms.find(hash).orElseGet(() -> addSwarm(hash));
         int group = groups.groupOf(ask.seen()).hashCode();
         int slot = slots.add(swarm, address, group, seconds(nowMillis));
         slots.describe(slot, ask.announce().peerId(), zone, ask.isSeeder());
@@ -168,6 +194,13 @@ public final class AddressOnlyPeers {
             neighbourhoods.add(address.neighbourhoodKey());
         }
         return Optional.empty();
+    }
+
+    private AddressOnlySwarm addSwarm(InfoHash hash) {
+        AddressOnlySwarm swarm = swarms.add(hash);
+        swarm.continueCount(completedOfEmpty(hash));
+        completedOfEmpty.remove(hash);
+        return swarm;
     }
 
     private Optional<AnnounceRejection> limitReached(PackedAddress address) {
@@ -201,6 +234,9 @@ public final class AddressOnlyPeers {
         swarm.remove(slot, kind(slot), slots);
         if (swarm.size() == 0) {
             swarms.remove(swarm);
+            if (swarm.completed() > 0) {
+                completedOfEmpty.put(swarm.hash(), swarm.completed());
+            }
         }
         if (slots.zone(slot) == Zone.PUBLIC) {
             PackedAddress address = slots.address(slot);

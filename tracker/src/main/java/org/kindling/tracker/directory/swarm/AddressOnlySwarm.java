@@ -93,6 +93,11 @@ final class AddressOnlySwarm {
         return completed;
     }
 
+    /** Continues the count of the time before the swarm was empty. */
+    void continueCount(int earlier) {
+        completed = earlier;
+    }
+
     void complete() {
         completed = Math.addExact(completed, completed == Integer.MAX_VALUE ? 0 : 1);
     }

@@ -61,8 +61,12 @@ public final class SwarmDirectory {
         }
         AddressOnlyPeers peers = peers();
         peers.dropExpired(nowMillis);
-        boolean wasListed = pendingUpdates != null && peers.lists(ask);
+        boolean isCompletion = ask.announce().event() == SwarmEvent.COMPLETED;
+        boolean wasListed = (pendingUpdates != null || isCompletion) && peers.lists(ask);
         Optional<AnnounceRejection> refused = peers.announce(ask, nowMillis);
+        if (isCompletion && !wasListed) {
+            peers.countFirstAnnounce(ask);
+        }
         if (pendingUpdates != null && (wasListed || peers.lists(ask))) {
             publish(AddressOnlyUpdate.of(ask, nowMillis), pendingUpdates);
         }
@@ -113,7 +117,9 @@ public final class SwarmDirectory {
         peers.dropExpired(nowMillis);
         return scrape.infoHashes().stream()
                 .map(hash -> counts(
-                        leases.networks(hash).orElse(null), peers.find(hash).orElse(null)))
+                        hash,
+                        leases.networks(hash).orElse(null),
+                        peers.find(hash).orElse(null)))
                 .toList();
     }
 
@@ -132,7 +138,7 @@ public final class SwarmDirectory {
     /** Removes all address-only peers of this swarm. */
     public void drop(InfoHash hash) {
         if (bare != null) {
-            bare.find(hash).ifPresent(bare::drop);
+            bare.drop(hash);
         }
     }
 
@@ -170,7 +176,7 @@ public final class SwarmDirectory {
         return new SwarmAnswer.Introduction(
                 (int) (rhythm.jittered(rhythm.intervalMillis(), random) / 1_000),
                 (int) (rhythm.intervalMillisMin() / 1_000),
-                counts(networks, addressOnly),
+                counts(hash, networks, addressOnly),
                 ask.announce().event() == SwarmEvent.STOPPED ? List.of() : named(ask, listed, addressOnly, nowMillis));
     }
 
@@ -232,10 +238,11 @@ public final class SwarmDirectory {
     }
 
     /** Listed peers count as leechers, because a ledger is never complete. */
-    private static SwarmCounts counts(@Nullable CollidingNetworks listed, @Nullable AddressOnlySwarm addressOnly) {
+    private SwarmCounts counts(
+            InfoHash hash, @Nullable CollidingNetworks listed, @Nullable AddressOnlySwarm addressOnly) {
         int listedPeers = listed == null ? 0 : listed.peers();
         return addressOnly == null
-                ? new SwarmCounts(0, listedPeers, 0)
+                ? new SwarmCounts(0, listedPeers, peers().completedOfEmpty(hash))
                 : new SwarmCounts(
                         addressOnly.seeders(),
                         addressOnly.size() - addressOnly.seeders() + listedPeers,

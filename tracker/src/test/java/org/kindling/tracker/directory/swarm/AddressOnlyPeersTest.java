@@ -415,6 +415,21 @@ final class AddressOnlyPeersTest {
     }
 
     @Test
+    void completedDownloadsStayCountedWhenAllPeersHaveLeft() {
+        ann.receivedPeers(fixture);
+        ann.seeding().announce(SwarmEvent.COMPLETED, fixture);
+        bob.seeding().announce(SwarmEvent.COMPLETED, fixture);
+        ann.announce(SwarmEvent.STOPPED, fixture);
+        fixture.passMillis(60 * MINUTE_MILLIS);
+
+        assertThat(scrape(SwarmClient.SWARM)).containsExactly(new SwarmCounts(0, 0, 2));
+
+        cid.seeding().announce(SwarmEvent.STARTED, fixture);
+
+        assertThat(scrape(SwarmClient.SWARM)).containsExactly(new SwarmCounts(1, 0, 2));
+    }
+
+    @Test
     void randomAnnouncesNeverExceedTheLimits() {
         DirectoryFixture strict = crowded(5_000, 40, 80);
         SplittableRandom random = new SplittableRandom(5);

@@ -2,8 +2,10 @@ package org.kindling.peer.boundary;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.announce.TrackerUrl;
+import org.kindling.protocol.identity.Endpoint;
 
 /**
  * Interactions with trackers, including the tracker service of this peer. Descriptions contain no personal keys of
@@ -24,11 +26,19 @@ public sealed interface TrackerFact extends Fact {
         }
     }
 
-    record Found(String tracker, int peers) implements TrackerFact {
+    /** @param replaced another endpoint at which the tracker listed the key of this peer until now */
+    record Found(String tracker, int peers, Optional<Endpoint> replaced) implements TrackerFact {
+        public Found(String tracker, int peers) {
+            this(tracker, peers, Optional.empty());
+        }
+
         @Override
         public Description description() {
-            return Description.of(
-                    "found-tracker", Field.of("tracker", TrackerUrl.withoutKey(tracker)), Field.of("peers", peers));
+            List<Field> fields = new ArrayList<>(
+                    List.of(Field.of("tracker", TrackerUrl.withoutKey(tracker)), Field.of("peers", peers)));
+            replaced.ifPresent(endpoint -> fields.add(Field.of(
+                    "note", "it listed the same key at " + endpoint + ": this peer before it moved, or a copy")));
+            return Description.of("found-tracker", fields.toArray(Field[]::new));
         }
     }
 

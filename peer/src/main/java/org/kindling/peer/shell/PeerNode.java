@@ -124,6 +124,7 @@ public final class PeerNode implements PeerAccess {
         this.waits = new EventWaits(openFolder.spec().blockIntervalMillis());
         this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
+        transport.onSameKey(this::sameKeyProven);
     }
 
     /** Opens the data directory, listens and starts the peer; if it fails, the message says what to do. */
@@ -382,7 +383,7 @@ public final class PeerNode implements PeerAccess {
             NoMember.of(loop.view()).ifPresent(refused -> LOG.warn("{} {}", node.shortHex(), refused.text()));
         }
         if (duplicateNode.isNewlySeen(fact, clock.now(), this::isLinked)) {
-            LOG.error("{} {}; {}", node.shortHex(), DuplicateNode.WORDS, DuplicateNode.REMEDY);
+            warnOfDuplicate();
         }
         if (openFolder.spec().rules() instanceof NetworkSpec.Rules.ProofOfWork) {
             loneMinerWarning
@@ -390,6 +391,16 @@ public final class PeerNode implements PeerAccess {
                     .ifPresent(line -> LOG.warn("{} {}", node.shortHex(), line));
         }
         publisher.post(fact);
+    }
+
+    private void sameKeyProven() {
+        if (duplicateNode.isNewlySeen(clock.now())) {
+            warnOfDuplicate();
+        }
+    }
+
+    private void warnOfDuplicate() {
+        LOG.error("{} {}; {}", node.shortHex(), DuplicateNode.WORDS, DuplicateNode.REMEDY);
     }
 
     private boolean isLinked(NodeId other) {

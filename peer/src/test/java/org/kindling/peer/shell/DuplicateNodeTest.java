@@ -6,6 +6,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LinkEnd;
+import org.kindling.peer.boundary.TrackerFact;
+import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
@@ -32,6 +34,18 @@ final class DuplicateNodeTest {
             assertThat(isNewlySeen(node, node)).isFalse();
         }
         assertThat(duplicate.lastSeen(START.plusSeconds(100))).isEmpty();
+    }
+
+    @Test
+    void aTrackerThatListedThisPeerAndThenHasANewerRecordWarns() {
+        Fact outdated =
+                new TrackerFact.Lost("t", new TrackerFault(TrackerFault.Kind.REFUSED, "stale-sequence", "refused"));
+
+        assertThat(duplicate.isNewlySeen(outdated, START, any -> false))
+                .as("an earlier run may have signed it")
+                .isFalse();
+        duplicate.isNewlySeen(new TrackerFact.Found("t", 0), START, any -> false);
+        assertThat(duplicate.isNewlySeen(outdated, START, any -> false)).isTrue();
     }
 
     @Test

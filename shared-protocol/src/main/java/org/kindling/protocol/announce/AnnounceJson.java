@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.identity.NetworkId;
@@ -91,6 +93,9 @@ public final class AnnounceJson {
                             .map(standing -> String.valueOf(standing.code()))
                             .collect(Collectors.joining()));
             writeTicket(out, reply.content().ticket());
+            if (reply.replaced().isPresent()) {
+                out.writeStringField("replacedAddress", reply.replaced().get().toString());
+            }
             out.writeStringField("head", Base64.getEncoder().encodeToString(HeadCodec.encode(reply.head())));
         });
     }
@@ -143,7 +148,10 @@ public final class AnnounceJson {
                         listings(words.texts("records"), words.text("claims")),
                         standings(words.text("standings")),
                         ticket(words)),
-                HeadCodec.head(Base64.getDecoder().decode(words.text("head"))));
+                HeadCodec.head(Base64.getDecoder().decode(words.text("head"))),
+                words.has("replacedAddress")
+                        ? Optional.of(Endpoint.parse(words.text("replacedAddress")))
+                        : Optional.empty());
         if (words.integer("swarmSize") != reply.swarmSize()) {
             throw new MalformedException(Fault.OUT_OF_RANGE, "'swarmSize' differs from the signed head");
         }

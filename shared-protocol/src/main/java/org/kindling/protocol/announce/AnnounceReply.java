@@ -10,6 +10,7 @@ import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.PeerRecord;
 
@@ -17,8 +18,15 @@ import org.kindling.protocol.identity.PeerRecord;
  * A tracker's reply to an announce: its content and the signed head.
  *
  * @param head signs the hash of the content; {@link #flaw} checks that the reply belongs to an announce
+ * @param replaced where the tracker listed the caller's key until this first announce of a run, if that is another
+ *     endpoint: the caller has moved, or a second peer has its key. Not signed, so only a hint
  */
-public record AnnounceReply(Content content, TrackerHead head) {
+public record AnnounceReply(Content content, TrackerHead head, Optional<Endpoint> replaced) {
+    /** A reply that names no replaced endpoint. */
+    public AnnounceReply(Content content, TrackerHead head) {
+        this(content, head, Optional.empty());
+    }
+
     /**
      * The content of a reply.
      *

@@ -5,7 +5,9 @@ import org.kindling.protocol.Slug;
 /** Every reason why the directory rejects an announced record. */
 public enum AnnounceRejection {
     TOO_EARLY("this record was announced too recently; observe the interval"),
-    STALE_SEQUENCE("a record of this peer with a higher sequence number is listed; raise the sequence at every change"),
+    STALE_SEQUENCE(
+            "a record with the same key and a higher sequence number is listed: another machine may run a copy of this"
+                    + " peer's data directory, or this clock was set back"),
     RECORD_OF_ANOTHER_NETWORK("the record is for another network than the announce"),
     NETWORK_NOT_SERVED("this network is not served here; ask a tracker or a peer of your own network"),
     SWARM_NOT_SERVED("this swarm is not served here"),

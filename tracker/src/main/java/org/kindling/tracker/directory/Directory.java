@@ -104,7 +104,21 @@ public final class Directory {
             }
             leases.find(listed.network(), listed.node()).ifPresent(replicaUpdates::publish);
         }
-        return welcome(announce, seen, announce.announce().want(), Optional.empty(), nowMillis);
+        AnnounceReply reply = welcome(announce, seen, announce.announce().want(), Optional.empty(), nowMillis)
+                .reply();
+        Optional<Endpoint> replaced = held.filter(lease -> mayChange).flatMap(lease -> replaced(lease, announce, seen));
+        return new AnnounceOutcome.Welcome(new AnnounceReply(reply.content(), reply.head(), replaced));
+    }
+
+    /** The endpoint of an earlier run that has not left, at which the caller can look for a copy of itself. */
+    private static Optional<Endpoint> replaced(Lease held, VerifiedAnnounce announce, SeenHost seen) {
+        if (announce.announce().occasion() != Occasion.STARTED) {
+            return Optional.empty();
+        }
+        return held.record().endpoints().stream()
+                .filter(endpoint -> seen.isLoopback() || !endpoint.isLoopback())
+                .filter(endpoint -> !announce.record().endpoints().contains(endpoint))
+                .findFirst();
     }
 
     /**
@@ -346,7 +360,7 @@ public final class Directory {
     }
 
     /** @param wait the waiting time, if the peer is not listed yet; the reply contains other peers in any case */
-    private AnnounceOutcome welcome(
+    private AnnounceOutcome.Welcome welcome(
             VerifiedAnnounce announce, SeenHost seen, int want, Optional<Wait> wait, long nowMillis) {
         Swarm swarm = leases.swarm(announce.record().network());
         swarm.countAnnounce();

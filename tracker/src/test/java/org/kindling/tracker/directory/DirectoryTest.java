@@ -240,6 +240,21 @@ final class DirectoryTest {
     }
 
     @Test
+    void aRunThatTakesOverTheLeaseOfAnotherIsToldWhereThatWas() {
+        DirectoryFixture copies = DirectoryFixture.standard();
+        AnnouncingPeer first = AnnouncingPeer.at(1, DirectoryFixture.host(80, 1, 1, 1));
+        AnnouncingPeer copy =
+                AnnouncingPeer.at(1, DirectoryFixture.host(81, 1, 1, 1)).withSequence(7);
+
+        assertThat(welcomed(copies.announce(first, Occasion.STARTED)).replaced())
+                .isEmpty();
+        assertThat(welcomed(copies.announce(copy, Occasion.STARTED)).replaced()).contains(first.endpoint());
+        assertThat(welcomed(copies.announce(copy.withSequence(8), Occasion.STARTED))
+                        .replaced())
+                .isEmpty();
+    }
+
+    @Test
     void anEmptyDirectoryIsCompleteAfterOneInterval() {
         Map<AnnouncingPeer, Long> nextMillis = new LinkedHashMap<>();
         for (AnnouncingPeer peer : DirectoryFixture.peers(100)) {

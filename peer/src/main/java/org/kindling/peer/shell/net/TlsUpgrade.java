@@ -42,7 +42,10 @@ final class TlsUpgrade {
     static final String PROTOCOL = "kindling/1";
 
     private static final String TLS = "TLSv1.3";
+    private static final long LINGER_MILLIS = 1_000;
 
+    private final PublicKey ownKey;
+    private final X509Certificate ownCertificate;
     private final SSLContext context;
     private final Executor handshakes;
     private final CountedTasks inboundHandshakes;
@@ -50,7 +53,10 @@ final class TlsUpgrade {
 
     /** @param handshakes runs the cryptography of handshakes */
     TlsUpgrade(KeyPair node, Executor handshakes, long handshakeMillis) {
-        this.context = context(NodeCertificate.mint(node, new SecureRandom()));
+        NodeCertificate minted = NodeCertificate.mint(node, new SecureRandom());
+        this.ownKey = node.publicKey();
+        this.ownCertificate = minted.certificate();
+        this.context = context(minted);
         this.handshakes = handshakes;
         this.inboundHandshakes = new CountedTasks(handshakes);
         this.handshakeMillis = handshakeMillis;
@@ -91,8 +97,19 @@ final class TlsUpgrade {
         Channel channel = socket.channelHandlerContext().channel();
         channel.pipeline().addFirst("ssl", handler).addAfter("ssl", "failure-filter", new FailureFilter());
         return proven.future()
+                .recover(failure -> failure instanceof SameKeyException && direction == Direction.OUTBOUND
+                        ? failOnceClosed(channel, failure)
+                        : Future.failedFuture(failure))
                 .onSuccess(key -> channel.pipeline().remove("failure-filter"))
                 .onFailure(refused -> Connections.on(channel));
+    }
+
+    /** Rationale: the server ends its handshake after the client, and learns the key only if the connection lasts. */
+    private static Future<PublicKey> failOnceClosed(Channel channel, Throwable failure) {
+        Promise<PublicKey> closed = Promise.promise();
+        channel.closeFuture().addListener(done -> closed.fail(failure));
+        Connections.atLatest(channel, LINGER_MILLIS);
+        return closed.future();
     }
 
     /** Computations of inbound handshakes that are not done yet. Any thread. */
@@ -113,13 +130,19 @@ final class TlsUpgrade {
         return engine;
     }
 
-    private static void settle(SSLEngine engine, Promise<PublicKey> proven) {
+    /** Each process has a certificate of its own, which tells a link to itself from one to a copy of this peer. */
+    private void settle(SSLEngine engine, Promise<PublicKey> proven) {
         try {
             if (!PROTOCOL.equals(engine.getApplicationProtocol())) {
                 throw new SSLException("the other end does not speak " + PROTOCOL);
             }
-            proven.complete(SingleCertificateTrust.provenKey(chain(engine)));
-        } catch (SSLException | CertificateException refused) {
+            X509Certificate[] chain = chain(engine);
+            PublicKey key = SingleCertificateTrust.provenKey(chain);
+            if (key.equals(ownKey) && !chain[0].equals(ownCertificate)) {
+                throw new SameKeyException();
+            }
+            proven.complete(key);
+        } catch (SameKeyException | SSLException | CertificateException refused) {
             proven.fail(refused);
         }
     }

@@ -61,6 +61,7 @@ public final class Transport {
     private final Set<LinkSocket> unflushed = new LinkedHashSet<>();
     private final LinkSocket.Listener listener = new LinkEvents();
     private final RecentFailures recentFailures = new RecentFailures();
+    private final SameKeyWatch sameKeyWatch;
     private @Nullable NetServer server;
     private @Nullable Message lastSent;
     private byte[] lastFrame = new byte[0];
@@ -99,6 +100,12 @@ public final class Transport {
         this.wayOut = wayOut;
         this.client = vertx.createNetClient(
                 new NetClientOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setRegisterWriteHandler(false));
+        this.sameKeyWatch = new SameKeyWatch(vertx, dial -> OutboundDial.start(vertx, client, wayOut, tls, dial));
+    }
+
+    /** Runs the listener whenever another process proves the node key of this peer. No link is made with it. */
+    public void onSameKey(Runnable listener) {
+        sameKeyWatch.tell(listener);
     }
 
     /**
@@ -154,6 +161,9 @@ public final class Transport {
         tls.secure(socket, Direction.INBOUND)
                 .onComplete(proven -> context.runOnContext(here -> {
                     if (proven.failed()) {
+                        if (proven.cause() instanceof SameKeyException) {
+                            sameKeyWatch.seen();
+                        }
                         handshakeLimiter.refuse(caller, ConnectionFailureText.of(proven.cause()), System.nanoTime());
                     } else {
                         handshakeLimiter.leave(caller);
@@ -194,6 +204,9 @@ public final class Transport {
                 .onComplete(settled -> context.runOnContext(here -> {
                     boolean isWanted = dials.remove(link) != null;
                     String target = dial.endpoint().toString();
+                    if (settled.cause() instanceof SameKeyException) {
+                        sameKeyWatch.answered(dial);
+                    }
                     if (settled.failed() && isWanted) {
                         recentFailures.set(target, Optional.of(wayOut.failure(settled.cause(), target)));
                         events.accept(new Event.DialFailed(link, wayOut.inWords(settled.cause())));
@@ -294,6 +307,7 @@ public final class Transport {
     /** Stops listening, closes every link as {@link #close} does, and completes when the last one is closed. */
     public Future<Void> shutdown() {
         isClosed = true;
+        sameKeyWatch.close();
         List<Future<?>> down = new ArrayList<>();
         down.add(httpPassthrough.shutdown());
         links.values().forEach(socket -> down.add(socket.down()));
@@ -307,6 +321,7 @@ public final class Transport {
     /** Closes all connections at once, without sending what is queued, and stops listening. */
     public void drop() {
         isClosed = true;
+        sameKeyWatch.close();
         List<LinkSocket> all = List.copyOf(links.values());
         links.clear();
         all.forEach(LinkSocket::drop);

@@ -9,6 +9,7 @@ import org.kindling.peer.core.discovery.PeerSource;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 
 /** Peers named by a capsule or the operator. They are always dialled, whatever the number of links. */
@@ -20,8 +21,12 @@ public final class ManualPeers implements PeerSource {
     /** @param bans the saved bans; they override the doors of the capsule */
     public ManualPeers(PeerSetup setup, List<Ban> bans, AddressBook book) {
         this.book = book;
+        NodeId self = NodeId.of(setup.key().publicKey());
         for (Door door : setup.doors()) {
             book.addManual(door, CAPSULE);
+            if (door.node().equals(self) && !setup.reachableAt().contains(door.endpoint())) {
+                book.hint(door.endpoint(), CAPSULE); // a peer with a copy of this one's key may answer there
+            }
         }
         bans.forEach(this::remove);
         for (PeerRecord record : setup.records()) {

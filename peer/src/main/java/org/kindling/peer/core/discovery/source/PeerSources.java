@@ -75,6 +75,7 @@ public final class PeerSources {
         }
         trackerSchedule.answered(event, nowMillis, out);
         trackerAudit.answered(event, asked, nowMillis, out);
+        event.reply().replaced().ifPresent(endpoint -> trackerHints.addReplaced(tracker, endpoint));
         hasNews = true;
         return recordFilter.worthChecking(trackerAudit.hints(tracker, event.reply()), nowMillis);
     }

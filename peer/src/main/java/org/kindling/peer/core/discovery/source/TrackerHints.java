@@ -104,6 +104,16 @@ public final class TrackerHints {
         offer();
     }
 
+    /** Has the endpoint dialled at which a Kindling tracker listed this peer's key: a copy may answer there. */
+    void addReplaced(String tracker, Endpoint endpoint) {
+        boolean isCredible = endpoint.ip()
+                .map(address -> address.isOpenToHearsay(endpoint.port()) && TrackerUrl.canKnow(tracker, address))
+                .orElse(false);
+        if (isCredible) {
+            book.hint(endpoint, tracker);
+        }
+    }
+
     private void offer() {
         waiting.replaceAll((tracker, hints) ->
                 hints.stream().filter(hint -> book.hint(hint, tracker)).toList());

@@ -263,7 +263,8 @@ public final class TrackerSchedule implements PeerSource {
             long nextMillis = hasLinksEnough() ? Math.max(soonestMillis, usualMillis) : choices.atLeast(soonestMillis);
             int peers = event.reply().records().size();
             if (tracker.answered(peers, nowMillis + soonestMillis, nowMillis + nextMillis)) {
-                out.report(new TrackerFact.Found(tracker.name(), peers));
+                out.report(new TrackerFact.Found(
+                        tracker.name(), peers, event.reply().replaced()));
             }
             if (event.reply().isToldToWait()) {
                 tracker.waitForAdmission(event.reply().content().ticket());

@@ -1,0 +1,84 @@
+package org.kindling.peer.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.kindling.peer.shell.PeerNetworkFixture.door;
+import static org.kindling.peer.shell.PeerNetworkFixture.settle;
+import static org.kindling.peer.shell.PeerNetworkFixture.until;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.tracker.Tracker;
+import org.kindling.tracker.TrackerOptions;
+
+/** Two real peers with one node key, and no third one. */
+final class CopiedDirectoryIT {
+    @TempDir
+    Path folder;
+
+    private final PeerNetworkFixture network = new PeerNetworkFixture();
+    private PeerOptions original;
+    private PeerOptions copied;
+
+    @BeforeEach
+    void copyTheKey() throws Exception {
+        original = network.options(folder.resolve("original")).mining();
+        copied = network.options(folder.resolve("copy")).mining();
+        settle(network.start(original).close());
+        Files.createDirectory(copied.folder());
+        Files.copy(
+                original.folder().resolve("node.key"),
+                copied.folder().resolve("node.key"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    @AfterEach
+    void stop() {
+        network.close();
+    }
+
+    @Test
+    void bothNoticeItWhenTheCopyJoinsByAnInvitationOfTheOriginal() throws Exception {
+        PeerNode first = network.start(original);
+        PeerNode copy = network.start(copied.knowing(List.of(door(first))));
+
+        until(copy, view -> copy.duplicateNodeSeen().isPresent());
+        until(first, view -> first.duplicateNodeSeen().isPresent());
+    }
+
+    @Test
+    void bothNoticeItWhenTheyKnowOnlyATracker() throws Exception {
+        Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
+        PeerNode first = network.start(original.asking(List.of(tracker.url())));
+        until(
+                first,
+                view -> view.neighbourhood().sources().stream()
+                        .anyMatch(source ->
+                                source.kind().equals("tracker") && source.standing() == PeerView.Standing.WORKS));
+        PeerNode copy = network.start(copied.asking(List.of(tracker.url())));
+
+        until(copy, view -> copy.duplicateNodeSeen().isPresent());
+        until(first, view -> first.duplicateNodeSeen().isPresent());
+    }
+
+    @Test
+    void aPeerThatDialsItselfIsNoCopy() throws Exception {
+        PeerNode alone = network.start(original);
+
+        settle(alone.instruct(new Instruction.Befriend(alone.endpoint())));
+
+        until(
+                alone,
+                view -> view.neighbourhood().sources().stream()
+                        .anyMatch(source ->
+                                source.kind().equals("manual") && source.standing() == PeerView.Standing.OFF));
+        assertThat(alone.duplicateNodeSeen()).isEmpty();
+    }
+}

@@ -199,6 +199,23 @@ final class ArchitectureTest {
                         .anyMatch(implemented -> implemented.isEquivalentTo(Serializable.class)));
     }
 
+    /** Windows has none, and throws an unchecked exception. */
+    @Test
+    void onlyOneClassUsesPosixAttributes() {
+        String home = "org.kindling.peer.shell.disk.FileAccess";
+        check(noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(home)
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("java\\.nio\\.file\\.attribute\\.Posix.*")
+                .orShould()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "needs POSIX",
+                        call -> call.getTargetOwner().getPackageName().startsWith("java.nio.file")
+                                && call.getName().matches(".*Posix.*|setOwner|[gs]etAttribute|createSymbolicLink"))));
+    }
+
     private static DescribedPredicate<JavaClass> othersOfOurs(String... known) {
         return resideInAnyPackage("org.kindling..").and(not(resideInAnyPackage(known)));
     }

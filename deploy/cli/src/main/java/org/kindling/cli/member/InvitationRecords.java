@@ -11,13 +11,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileOwnerAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.kindling.cli.NewFile;
+import org.kindling.peer.shell.disk.FileAccess;
 
 /**
  * The invitations that were created or approved with one data directory, one JSON object a line, without secrets.
@@ -53,10 +50,12 @@ record InvitationRecords(Path file) {
     }
 
     void add(KnownInvitation invitation) throws IOException {
-        try (FileChannel channel = FileChannel.open(
+        try (FileChannel channel = FileAccess.open(
                 file,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(NewFile.PRIVATE)))) {
+                NewFile.PRIVATE,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND,
+                LinkOption.NOFOLLOW_LINKS)) {
             // The line break comes first, so that it also ends a line that was cut.
             ByteBuffer line = StandardCharsets.UTF_8.encode("\n" + invitation.json());
             while (line.hasRemaining()) {
@@ -65,10 +64,6 @@ record InvitationRecords(Path file) {
             channel.force(true);
         }
         // The user of a service must still be able to back up its directory after root has run the command.
-        UserPrincipal owner = Files.getOwner(file.resolveSibling("."));
-        if (!Files.getOwner(file).equals(owner)) {
-            Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                    .setOwner(owner);
-        }
+        FileAccess.giveToOwnerOf(file.resolveSibling("."), file);
     }
 }

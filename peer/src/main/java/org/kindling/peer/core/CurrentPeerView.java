@@ -203,7 +203,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Punctuality punctuality() {
-        return components.slotLoad.punctuality();
+        return components.slotLoad.punctuality(now.getAsLong());
     }
 
     @Override
@@ -292,7 +292,7 @@ final class CurrentPeerView implements PeerView {
                 session.tip().height(),
                 components.gossip.isInMesh(session.link()),
                 session.sinceMillis(),
-                session.pingMillis(),
+                session.latestPingMillis(),
                 session.receivedBytes());
     }
 

@@ -107,6 +107,7 @@ public final class Peer implements Actor {
         for (LinkId late : components.gossip.wake(nowMillis, components.out)) {
             handlers.linkLifecycle().penalise(late, Fault.BROKEN_PROMISE, nowMillis);
         }
+        components.gossip.confirm(components.chain.headHeader(), nowMillis, components.out);
         handlers.transactions().wake(nowMillis);
         handlers.members().wake(nowMillis, handlers.transactions());
         handlers.carriers().wake(nowMillis);

@@ -1,5 +1,6 @@
 package org.kindling.peer.core;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -89,10 +90,17 @@ final class SlotLoadMonitor {
         ownTurns.headMap(oldest, true).clear();
     }
 
-    Punctuality punctuality() {
-        List<Long> inOrder = delays.values().stream().sorted().toList();
-        int missed = (int) ownTurns.values().stream().filter(isOwn -> !isOwn).count();
+    /** Of the slots before this time, so that nothing old is reported while no block arrives. */
+    Punctuality punctuality(long nowMillis) {
+        if (delays.isEmpty()) {
+            return new Punctuality(0, 0, 0, 0);
+        }
+        Slot oldest = Slot.of(Math.max(0, spec.slotAt(nowMillis).value() - SLOTS));
+        Collection<Boolean> turns = ownTurns.tailMap(oldest, false).values();
+        List<Long> inOrder =
+                delays.tailMap(oldest, false).values().stream().sorted().toList();
+        int missed = (int) turns.stream().filter(isOwn -> !isOwn).count();
         return new Punctuality(
-                inOrder.size(), inOrder.isEmpty() ? 0 : inOrder.get(inOrder.size() / 2), ownTurns.size(), missed);
+                inOrder.size(), inOrder.isEmpty() ? 0 : inOrder.get(inOrder.size() / 2), turns.size(), missed);
     }
 }

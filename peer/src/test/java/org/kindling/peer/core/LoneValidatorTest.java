@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.RecoveredState;
@@ -62,6 +63,16 @@ final class LoneValidatorTest {
         long head = peer.view().head().height().value();
         assertThat(head).isGreaterThanOrEqualTo(4);
         assertThat(peer.view().finality().lastHeight().value()).isGreaterThanOrEqualTo(head - 2);
+    }
+
+    @Test
+    void withoutNewBlocksNoOldDelaysAreReported() {
+        run(10 * SLOT_MILLIS);
+        step(new Event.Instructed(new Instruction.StopMining()));
+
+        run(40 * SLOT_MILLIS);
+
+        assertThat(peer.view().punctuality().blocks()).isZero();
     }
 
     @Test

@@ -7,7 +7,7 @@
   async function get(path) {
     const answer = await fetch(path, {signal: AbortSignal.timeout(PATIENCE_MILLIS)});
     const content = await answer.json();
-    if (!answer.ok) throw new Error(content.detail);
+    if (!answer.ok) throw Object.assign(new Error(content.detail), {status: answer.status});
     return content;
   }
 

@@ -2,6 +2,7 @@ package org.kindling.peer.core.gossip;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Outbox;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.message.Message;
@@ -32,6 +34,9 @@ import org.kindling.protocol.message.ShortIds;
  * <p>Transactions and requested full blocks wait for the {@link SendWindow} of a link; new blocks and votes never do.
  */
 public final class Gossip {
+    /** Least time between two headers that only tell a link the height of this peer. */
+    private static final long CONFIRMATION_MILLIS = 2_000;
+
     /** Upper bound of waiting transactions announced to one link at once, in several messages. */
     public static final int ANNOUNCED_MAX = 4 * Message.IDS_MAX;
 
@@ -45,6 +50,7 @@ public final class Gossip {
     private final List<Block> recentBlocks = new ArrayList<>();
     private final List<Block> newlyIncluded = new ArrayList<>();
     private final VoteBatch votes = new VoteBatch();
+    private long nextConfirmationMillis;
     private long nextHeartbeatMillis;
 
     public Gossip(Limits.Gossip limits, RandomGenerator random, long nowMillis) {
@@ -368,12 +374,33 @@ public final class Gossip {
         }
     }
 
+    /**
+     * Sends the header of the tip to one link from which this peer has it, the one with the oldest news.
+     *
+     * <p>Rationale: blocks are not relayed to their source, which would report the height of this peer's Hello for
+     * ever. The link learns of no new block, so this starts no request.
+     */
+    public void confirm(BlockHeader tip, long nowMillis, Outbox out) {
+        if (nowMillis < nextConfirmationMillis) {
+            return;
+        }
+        nextConfirmationMillis = nowMillis + CONFIRMATION_MILLIS;
+        mesh.all().stream()
+                .filter(link -> !link.maySendBlock(tip.id())
+                        && link.toldHeight() < tip.height().value())
+                .min(Comparator.comparingLong(GossipLink::toldHeight))
+                .ifPresent(link -> {
+                    link.tell(tip);
+                    out.send(link.link(), new Message.Headers(List.of(tip)));
+                });
+    }
+
     private void push(Block block, List<GossipLink> to, Outbox out) {
         Message.CompactBlock compact = null;
         for (GossipLink gossipLink : to) {
             if (gossipLink.lacksBlock(block.id())) {
                 compact = compact == null ? compact(block) : compact;
-                gossipLink.noteBlock(block.id());
+                gossipLink.tell(block.header());
                 out.send(gossipLink.link(), compact);
             }
         }
@@ -445,7 +472,7 @@ public final class Gossip {
             announce(gossipLink.link(), unseen, out);
             for (Block block : recentBlocks) {
                 if (gossipLink.lacksBlock(block.id())) {
-                    gossipLink.noteBlock(block.id());
+                    gossipLink.tell(block.header());
                     out.send(gossipLink.link(), new Message.Headers(List.of(block.header())));
                 }
             }

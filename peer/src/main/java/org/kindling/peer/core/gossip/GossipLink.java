@@ -9,6 +9,7 @@ import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Gossip state of one link. */
@@ -30,6 +31,7 @@ final class GossipLink {
     private final Set<Hash> requestedBlocks = new LinkedHashSet<>(0);
 
     private long queuedBytes;
+    private long toldHeight;
     private boolean isInMesh;
     private long graftableAtMillis;
 
@@ -132,6 +134,17 @@ final class GossipLink {
 
     void noteBlock(Hash block) {
         blocks.add(block);
+    }
+
+    /** Notes that this peer has sent it the header of this block. */
+    void tell(BlockHeader header) {
+        noteBlock(header.id());
+        toldHeight = Math.max(toldHeight, header.height().value());
+    }
+
+    /** The greatest height of a header that was pushed or announced to it. */
+    long toldHeight() {
+        return toldHeight;
     }
 
     /** Whether it may still send this block: it has neither sent it nor received it from this peer. */

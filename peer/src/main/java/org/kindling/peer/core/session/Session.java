@@ -19,6 +19,7 @@ public final class Session {
     private final MisbehaviourScore misbehaviourScore;
     private ChainTip tip;
     private long pingMillis = Long.MAX_VALUE;
+    private long latestPingMillis = Long.MAX_VALUE;
     private long heardAtMillis;
     private long usefulAtMillis;
     private long nextPingAtMillis;
@@ -126,6 +127,11 @@ public final class Session {
         return pingMillis;
     }
 
+    /** Latest measured round trip; {@link Long#MAX_VALUE} before the first. */
+    public long latestPingMillis() {
+        return latestPingMillis;
+    }
+
     /** Size of all messages received on this link. */
     public long receivedBytes() {
         return linkRateLimiter().receivedBytes();
@@ -175,7 +181,8 @@ public final class Session {
 
     void pong(long nonce, long nowMillis) {
         if (pingSentAtMillis != Long.MIN_VALUE && nonce == pingNonce) {
-            pingMillis = Math.min(pingMillis, nowMillis - pingSentAtMillis);
+            latestPingMillis = nowMillis - pingSentAtMillis;
+            pingMillis = Math.min(pingMillis, latestPingMillis);
             pingSentAtMillis = Long.MIN_VALUE;
         }
     }

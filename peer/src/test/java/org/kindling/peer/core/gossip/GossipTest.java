@@ -75,6 +75,26 @@ class GossipTest {
     }
 
     @Test
+    void eachSourceOfTheTipLearnsOnceThatThisPeerHasIt() {
+        connect(3);
+        Block tip = new BlockFixture().next(new BlockFixture().genesis());
+        gossip.noteBlock(link(0), tip.id());
+        gossip.noteBlock(link(1), tip.id());
+
+        gossip.confirm(tip.header(), NOW, out);
+        gossip.confirm(tip.header(), NOW + 1, out);
+        List<LinkId> first = receiversOf(Message.Headers.class);
+        gossip.confirm(tip.header(), NOW + 2_000, out);
+        gossip.confirm(tip.header(), NOW + 4_000, out);
+
+        assertThat(first).hasSize(1).isSubsetOf(link(0), link(1));
+        assertThat(receiversOf(Message.Headers.class))
+                .hasSize(1)
+                .isSubsetOf(link(0), link(1))
+                .isNotEqualTo(first);
+    }
+
+    @Test
     void aTransactionIsNewOnce() {
         connect(3);
 

@@ -13,15 +13,11 @@ import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.AnnounceReply;
-import org.kindling.protocol.announce.Listing;
-import org.kindling.protocol.announce.Standing;
-import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.bittorrent.SwarmPeer;
 import org.kindling.protocol.bittorrent.SwarmReply;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.Endpoint;
-import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.tracker.directory.AnnounceOutcome;
@@ -38,11 +34,6 @@ public final class LabTracker {
     private static final long ONE_WAY_NANOS_MIN = 10_000_000;
     private static final long ONE_WAY_NANOS_MAX = 40_000_000;
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
-    private static final int FORGED_RECORDS = 64;
-    private static final int INVENTED_PEERS = 200;
-    private static final int WANTED_PER_REAL = 10;
-    private static final int HIDDEN_OF_256 = 51;
-    private static final int OMITTED_OF_256 = 85;
 
     /** How the tracker answers. */
     public enum Behaviour {
@@ -74,11 +65,11 @@ public final class LabTracker {
          */
         INVENTING_WITH_PRIVATE_ADDRESS;
 
-        private boolean isHiding() {
+        boolean isHiding() {
             return this == HIDING || this == OMITTING || this == HIDING_WITH_VARYING_START;
         }
 
-        private boolean isInventing() {
+        boolean isInventing() {
             return this == INVENTING || this == INVENTING_AS_OLD || this == INVENTING_WITH_PRIVATE_ADDRESS;
         }
     }
@@ -87,8 +78,7 @@ public final class LabTracker {
     private final String url;
     private final SplittableRandom random;
     private final SignatureRule rule = SignatureRule.best();
-    private final List<PeerRecord> forged = new ArrayList<>();
-    private final List<PeerRecord> inventedPeers = new ArrayList<>();
+    private final TrackerLies lies;
     private final KeyPair key;
     private DirectoryLimits limits = DirectoryLimits.standard();
     private Directory directory;
@@ -103,6 +93,7 @@ public final class LabTracker {
         this.url = url;
         this.random = simulation.random().stream("tracker " + url);
         this.key = KeyPair.fromSeed(Bytes.wrap(seed()));
+        this.lies = new TrackerLies(key, random, number -> new Endpoint("198.18." + number + ".1", 7000));
         this.directory = emptyDirectory();
     }
 
@@ -287,117 +278,18 @@ public final class LabTracker {
     }
 
     private AnnounceReply withFaults(AnnounceReply reply, Announce announce) {
-        long nowMillis = simulation.now().toEpochMilli();
         if (behaviour == Behaviour.FORGING) {
             simulation.faultCounts().count("tracker-lied");
-            List<Listing> listings = claimed(forgedRecords(announce.network(), nowMillis, announce.want()));
-            return signedReply(listings, reply.content().standings(), reply);
-        }
-        if (behaviour.isHiding()) {
+        } else if (behaviour.isHiding()) {
             simulation.faultCounts().count("tracker-hid");
-            return hiding(reply, announce);
-        }
-        if (behaviour.isInventing()) {
+        } else if (behaviour.isInventing()) {
             simulation.faultCounts().count("tracker-invented");
-            return inventing(reply, announce, nowMillis);
         }
-        return reply;
-    }
-
-    private AnnounceReply hiding(AnnounceReply reply, Announce announce) {
-        List<Listing> shown = reply.content().listings().stream()
-                .filter(listing -> !isOmitted(listing.record().nodeId()))
-                .toList();
-        List<Standing> standings = new ArrayList<>(reply.content().standings());
-        for (int i = 0; i < standings.size(); i++) {
-            if (isOmitted(announce.about().get(i))) {
-                standings.set(i, behaviour == Behaviour.OMITTING ? Standing.UNNAMED : Standing.ABSENT);
-            }
-        }
-        return signedReply(shown, standings, reply);
-    }
-
-    private boolean isOmitted(NodeId node) {
-        return behaviour == Behaviour.OMITTING
-                ? Byte.toUnsignedInt(node.bytes().at(0)) < OMITTED_OF_256
-                : isHidden(node);
+        return lies.falsify(behaviour, reply, announce, simulation.now().toEpochMilli());
     }
 
     /** Whether {@link Behaviour#HIDING} hides this peer: one in five, always the same. */
     public static boolean isHidden(NodeId node) {
-        return Byte.toUnsignedInt(node.bytes().at(0)) < HIDDEN_OF_256;
-    }
-
-    private AnnounceReply inventing(AnnounceReply reply, Announce announce, long nowMillis) {
-        List<Listing> named = new ArrayList<>(reply.content().listings());
-        int realMax = announce.want() / WANTED_PER_REAL;
-        List<Listing> shown = new ArrayList<>(named.subList(0, Math.min(realMax, named.size())));
-        while (inventedPeers.size() < INVENTED_PEERS) {
-            inventedPeers.add(invent(announce.network(), nowMillis, inventedPeers.size()));
-        }
-        shown.addAll(claimed(sample(new ArrayList<>(inventedPeers), announce.want() - shown.size())));
-        return signedReply(shown, reply.content().standings(), reply);
-    }
-
-    private List<Listing> claimed(List<PeerRecord> records) {
-        return records.stream()
-                .map(record ->
-                        new Listing(record, behaviour == Behaviour.INVENTING_AS_OLD ? random.nextInt(16, 61) : 1, true))
-                .toList();
-    }
-
-    private AnnounceReply signedReply(List<Listing> listings, List<Standing> standings, AnnounceReply reply) {
-        AnnounceReply.Content original = reply.content();
-        String seenHost = behaviour == Behaviour.INVENTING_WITH_PRIVATE_ADDRESS ? "192.168.0.9" : original.seenHost();
-        AnnounceReply.Content content = new AnnounceReply.Content(
-                original.intervalMillis(), original.intervalMillisMin(), seenHost, listings, standings);
-        TrackerHead.Content head = reply.head().content();
-        return new AnnounceReply(
-                content,
-                new TrackerHead.Content(
-                                head.network(),
-                                head.tracker(),
-                                head.nonce(),
-                                head.caller(),
-                                head.timeMillis(),
-                                upSinceMillis(head),
-                                head.listedSinceMillis(),
-                                head.snapshotMillis(),
-                                head.swarmSize(),
-                                head.members(),
-                                content.digest())
-                        .sign(key));
-    }
-
-    private long upSinceMillis(TrackerHead.Content head) {
-        long offsetMillis = Byte.toUnsignedLong(head.caller().bytes().at(1));
-        return head.upSinceMillis() + (behaviour == Behaviour.HIDING_WITH_VARYING_START ? offsetMillis : 0);
-    }
-
-    /** Draws up to this many records without replacement. */
-    private List<PeerRecord> sample(List<PeerRecord> all, int want) {
-        int taken = Math.min(want, all.size());
-        for (int i = 0; i < taken; i++) {
-            int drawn = random.nextInt(i, all.size());
-            PeerRecord record = all.get(drawn);
-            all.set(drawn, all.get(i));
-            all.set(i, record);
-        }
-        return List.copyOf(all.subList(0, taken));
-    }
-
-    private List<PeerRecord> forgedRecords(NetworkId network, long nowMillis, int want) {
-        while (forged.size() < FORGED_RECORDS) {
-            PeerRecord honest = invent(network, nowMillis, forged.size());
-            boolean isForged = forged.size() % 2 == 1;
-            forged.add(isForged ? new PeerRecord(honest.content(), forged.get(0).signature()) : honest);
-        }
-        return sample(new ArrayList<>(forged), want);
-    }
-
-    private PeerRecord invent(NetworkId network, long nowMillis, int number) {
-        KeyPair inventedKey = KeyPair.fromSeed(Bytes.wrap(seed()));
-        return PeerRecord.of(
-                inventedKey, network, 0, List.of(new Endpoint("198.18." + number + ".1", 7000)), nowMillis + 3_600_000);
+        return TrackerLies.isHidden(node);
     }
 }

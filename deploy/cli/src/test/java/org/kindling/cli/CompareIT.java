@@ -29,6 +29,7 @@ final class CompareIT {
 
         assertThat(result.at("/designs/client-server/outageSeconds").asDouble()).isPositive();
         assertThat(result.at("/designs/hybrid/outageSeconds").asDouble()).isZero();
+        assertThat(result.at("/best/hybrid").toString()).contains("acceptedPercent");
         for (String name : FILES) {
             assertThat(folder.resolve("other").resolve(name))
                     .as(name)
@@ -37,6 +38,7 @@ final class CompareIT {
         assertThat(folder.resolve("one/report.html"))
                 .content()
                 .contains("<h1>&lt;b&gt;Mine&lt;/b&gt; &amp; yours</h1>", "Client-server", "kindling compare")
+                .contains("<dt>Tracker only</dt>", "Longest time without finality")
                 .doesNotContain("<script", "src=");
         assertThat(folder.resolve("one/runs.csv")).content().startsWith("design,seed,payments,failedPercent");
     }
@@ -60,6 +62,28 @@ final class CompareIT {
         }
         assertThat(figures.path("promptlyFinalPercent").path("processes").asDouble())
                 .isPositive();
+    }
+
+    @Test
+    @Tag("processes")
+    void realProcessesAcceptADoubleSpendInASplitAndAreMisledByALyingTracker() throws Exception {
+        Files.writeString(folder.resolve("plan.yaml"), """
+                seconds: 45
+                events:
+                  - {at: 1, split: 50%}
+                  - {at: 5, spend: twice}
+                  - {at: 8, restore: all}
+                  - {at: 10, lie: tracker}
+                  - {at: 11, newcomers: 1}
+                """);
+
+        JsonNode figures = Kindling.ask(
+                        folder, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
+                .path("figures");
+
+        assertThat(figures.at("/doubleSpendsAccepted/processes").asDouble()).isOne();
+        assertThat(figures.at("/paymentsUndone/processes").asDouble()).isOne();
+        assertThat(figures.at("/membersMisled/processes").asDouble()).isPositive();
     }
 
     private JsonNode compare(String out) throws Exception {

@@ -55,9 +55,9 @@ final class ShowPageIT {
 
             press(page, "Kill servers");
             assertThat(headline).containsText("The server and the tracker are killed");
-            server.shows("no payment is accepted");
-            pure.shows("100%of payments are accepted");
-            hybrid.shows("100%of payments are accepted");
+            server.shows("Accepts no payment");
+            pure.shows("100%accepted");
+            hybrid.shows("100%accepted");
 
             press(page, "Invite");
             pure.shows("joined: 0 of 3 who asked, 3 of 3 invited");
@@ -66,18 +66,55 @@ final class ShowPageIT {
             picture(page, "show-invited");
 
             press(page, "Kill 4 of 5");
-            hybrid.shows("in blocks, but not final yet");
-            server.shows("no payment is accepted");
+            hybrid.shows("nothing final for");
+            server.shows("Accepts no payment");
             picture(page, "show-killed");
 
             press(page, "Restore");
             server.shows("joined: 3 of 3 who asked, 3 of 3 invited");
-            server.shows("100%of payments are accepted");
-            hybrid.shows("outage");
+            server.shows("100%accepted");
+            hybrid.shows("longest time without finality");
             picture(page, "show-restored");
 
             press(page, "Report");
             assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Payments failed");
+            assertThat(browser.complaints()).isEmpty();
+            assertThat(show.interrupt().exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void theServerWinsInASplitAndPureP2pWhenTheTrackerLies() throws Exception {
+        PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
+        try (Kindling show = Kindling.start(folder, "show", "--peers", "4", "--json");
+                BrowserPage browser = new BrowserPage()) {
+            Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
+            Network server = Network.of(page, "Client-server");
+            Network pure = Network.of(page, "Pure P2P");
+            Network hybrid = Network.of(page, "Hybrid");
+            Locator headline = page.getByRole(AriaRole.STATUS);
+            hybrid.shows("100%final");
+
+            press(page, "Split");
+            assertThat(headline).containsText("2 of 4 members are cut off");
+            assertThat(headline).containsText("2 of 4 validators are together");
+            hybrid.shows("100%accepted0%final");
+            server.shows("Better at finality");
+
+            press(page, "Double spend");
+            server.shows("Accepted only one payment");
+            pure.shows("Accepted both payments");
+            hybrid.shows("Accepted both payments");
+
+            press(page, "Restore");
+            pure.shows("Accepted both, undid one");
+            hybrid.shows("Accepted both, undid one");
+            server.shows("Accepted only one payment");
+
+            press(page, "Lying tracker");
+            pure.shows("✓ 3 of 3 joined");
+            assertThat(headline).containsText("got false addresses");
+            hybrid.shows("✕ 0 of 3 joined");
             assertThat(browser.complaints()).isEmpty();
             assertThat(show.interrupt().exitCode()).isZero();
         }

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
@@ -23,7 +24,9 @@ import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.lab.compare.Comparison;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.FailurePlan;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
 import org.kindling.peer.lab.compare.RunResult;
+import org.kindling.protocol.Printable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
@@ -45,6 +48,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  kindling compare",
             "  kindling compare split-in-half --peers 50 --seeds 1..20 --out split",
+            "  kindling compare double-spend",
             "  kindling compare plan.yaml        with events of your own, see docs/show.md",
             "  kindling compare newcomers-without-servers --calibrate"
         })
@@ -53,6 +57,8 @@ public final class CompareCommand implements Runnable {
     private static final int PEERS_MAX = 2_000;
     private static final int PROCESSES = 25;
     private static final int PROCESSES_MAX = 50;
+    /** With the members that a plan adds. */
+    private static final int ALL_PROCESSES_MAX = 100;
 
     @Spec
     private CommandSpec spec;
@@ -116,6 +122,7 @@ public final class CompareCommand implements Runnable {
         }
         SeedRange range = SeedRange.parse(seeds);
         FailurePlan failures = PlanFile.read(plan);
+        PlanFile.warnings(failures, peers).forEach(printer::message);
         if (isCalibrating) {
             calibrate(failures, range);
             return;
@@ -132,29 +139,44 @@ public final class CompareCommand implements Runnable {
         if (results.isEmpty()) {
             throw new CommandFailed(ExitCode.FAILED, "interrupted before the first run was finished");
         }
-        Summary summary = new Summary(results);
+        Summary summary = new Summary(failures, peers, results);
         String command = "kindling compare " + ShellWord.of(plan) + " --peers " + peers + " --seeds " + range;
-        String setup = peers + " members, " + summary.seeds() + " seeds (" + range + "), " + version();
-        List<Path> files = new ReportFiles(failures, summary, setup, command).write(out, overwrite);
+        String setup =
+                peers + " members, " + Summary.counted(summary.seeds(), "seed") + " (" + range + "), " + version();
+        List<Path> files = new ReportFiles(summary, setup, Printable.line(command)).write(out, overwrite);
         print(failures, summary, files);
     }
 
     private void calibrate(FailurePlan failures, SeedRange range) {
+        int processes = peers
+                + failures.effects(peers).stream()
+                        .filter(effect -> Set.of(Kind.NEWCOMERS, Kind.INVITED)
+                                .contains(effect.incident().kind()))
+                        .mapToInt(FailurePlan.Effect::members)
+                        .sum();
+        if (processes > ALL_PROCESSES_MAX) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "with its new members the plan needs " + processes + " processes; --calibrate starts at most "
+                            + ALL_PROCESSES_MAX + ", so add fewer or leave out --calibrate");
+        }
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
         List<RunResult> simulated = new Comparison(failures, List.of(Design.HYBRID), peers, range.from(), range.to())
                 .run(
-                        (done, all, share) -> printer.message(done + " of " + all + " simulated runs"),
+                        (done, all, share) -> printer.message(done + " of " + Summary.counted(all, "simulated run")),
                         stopper::isStopped);
         Path folder = Folders.temporary("calibration");
         try (ProcessNetwork network = new ProcessNetwork(folder, peers, Comparison.SLOT_MILLIS)) {
             network.start(printer::message, stopper);
             printer.message("the network runs; the plan takes " + failures.seconds() + " s");
-            RunResult real = new RealRun(failures, network, peers, stopper).run();
+            RealRun run = new RealRun(failures, network, peers, stopper);
+            RunResult real = run.run();
             if (stopper.isStopped()) {
                 throw new CommandFailed(ExitCode.FAILED, "interrupted before the plan had ended");
             }
-            print(failures, new Calibration(simulated, real, network.startSeconds()));
+            Summary summary = new Summary(failures, peers, simulated);
+            print(failures, new Calibration(summary, real, network.startSeconds(), run.overloaded()));
         } catch (StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } finally {
@@ -199,17 +221,29 @@ public final class CompareCommand implements Runnable {
                     .put("members", peers)
                     .put("seeds", summary.seeds());
             ObjectNode designs = shape.putObject("designs");
-            summary.medians().forEach((design, figures) -> {
+            ObjectNode best = shape.putObject("best");
+            ObjectNode definitions = shape.putObject("definitions");
+            for (Design design : summary.designs()) {
                 ObjectNode medians = designs.putObject(design.slug());
-                figures.forEach(medians::put);
-            });
+                for (Figure figure : Figure.values()) {
+                    medians.put(figure.slug(), summary.median(figure, design));
+                }
+                summary.wins(design).stream().map(Figure::slug).forEach(best.putArray(design.slug())::add);
+                definitions.put(design.slug(), design.definition());
+            }
+            summary.notes().forEach(shape.putArray("notes")::add);
+            PlanFile.warnings(failures, peers).forEach(shape.putArray("warnings")::add);
             files.forEach(file -> shape.withArray("files").add(file.toString()));
             printer.json(shape);
             return;
         }
         printer.line(failures.title());
-        printer.table(summary.heads(), summary.rows());
+        printer.table(summary.heads(), summary.textRows());
         printer.line("");
-        files.forEach(file -> printer.line("wrote " + file));
+        printer.line("Medians and ranges of " + Summary.counted(summary.seeds(), "seed") + ";" + Summary.BEST
+                + " marks the best designs where they differ.");
+        summary.notes().forEach(printer::line);
+        printer.line("");
+        files.forEach(file -> printer.line("wrote " + Printable.line(file.toString())));
     }
 }

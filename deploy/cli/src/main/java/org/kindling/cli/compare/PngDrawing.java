@@ -32,11 +32,13 @@ final class PngDrawing implements Drawing {
      * Ctrl-C, which ends a comparison early.
      */
     static void prepare() {
+        // Otherwise Java connects to the display that DISPLAY names, which may be gone.
+        System.setProperty("java.awt.headless", "true");
         try {
             PngDrawing drawing = new PngDrawing(1, 1);
             drawing.text(0, 0, 1, false, Anchor.START, 0, "x");
             drawing.png();
-        } catch (InternalError | RuntimeException noFont) {
+        } catch (InternalError | LinkageError | RuntimeException noFont) {
             return;
         }
     }

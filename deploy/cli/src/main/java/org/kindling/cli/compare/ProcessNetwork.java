@@ -2,11 +2,12 @@ package org.kindling.cli.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +28,10 @@ import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.tracker.Tracker;
-import org.kindling.tracker.TrackerOptions;
 
 /** A hybrid network on this machine, each peer in a process of its own. Members are counted from 0. */
 public final class ProcessNetwork implements AutoCloseable {
     private static final String MAIN_CLASS = "org.kindling.cli.Main";
-    private static final String LOOPBACK = "127.0.0.1";
     private static final int VALIDATORS_MAX = 20;
     private static final long POLL_MILLIS = 200;
     private static final long SPLIT_SECONDS = 3_600;
@@ -43,8 +41,11 @@ public final class ProcessNetwork implements AutoCloseable {
     private final NetworkSpec spec;
     private final Facilities facilities = Facilities.open();
     private final Map<Integer, Member> members = new ConcurrentSkipListMap<>();
-    private @Nullable Tracker tracker;
-    private int trackerPort;
+    private final StagedTracker tracker = new StagedTracker(facilities.vertx());
+    private final Map<Integer, String> nodes = new HashMap<>();
+    /** The members that each member has banned; bans outlast a restart. */
+    private final Map<Integer, Set<Integer>> bans = new HashMap<>();
+
     private Set<Integer> side = Set.of();
 
     /** A member; its process is null while it is killed. */
@@ -85,7 +86,7 @@ public final class ProcessNetwork implements AutoCloseable {
     }
 
     public void start(Consumer<String> progress, Stopper stopper) {
-        startTracker();
+        tracker.start();
         PeerWaves<Integer> waves =
                 new PeerWaves<>(founders, this::isLinked, progress, () -> stopper.pause(POLL_MILLIS));
         for (int number = 0; number < founders && !stopper.isStopped(); number++) {
@@ -98,16 +99,6 @@ public final class ProcessNetwork implements AutoCloseable {
     public void awaitAnswers(Stopper stopper) {
         while (running().stream().anyMatch(number -> api(number).isEmpty()) && !stopper.isStopped()) {
             stopper.pause(POLL_MILLIS);
-        }
-    }
-
-    private void startTracker() {
-        if (tracker == null) {
-            Tracker started = Await.result(
-                    Tracker.start(facilities.vertx(), TrackerOptions.standard().listeningOn(LOOPBACK, trackerPort)),
-                    "the tracker did not start");
-            trackerPort = URI.create(started.url()).getPort();
-            tracker = started;
         }
     }
 
@@ -126,7 +117,7 @@ public final class ProcessNetwork implements AutoCloseable {
                 "--network",
                 folder.toString(),
                 "--tracker",
-                "http://" + LOOPBACK + ":" + trackerPort));
+                tracker.url()));
         Path validator = StakeNetwork.keyFile(folder, number + 1);
         if (Files.exists(validator)) {
             arguments.addAll(List.of("--validator", validator.toString()));
@@ -243,12 +234,8 @@ public final class ProcessNetwork implements AutoCloseable {
         return all;
     }
 
-    void killTracker() {
-        Tracker running = tracker;
-        tracker = null;
-        if (running != null) {
-            Await.result(running.close(), "the tracker did not stop");
-        }
+    StagedTracker tracker() {
+        return tracker;
     }
 
     /** SIGKILL. */
@@ -263,13 +250,12 @@ public final class ProcessNetwork implements AutoCloseable {
     /** Lets the members of both sides ban each other. */
     void split(Set<Integer> chosen) {
         side = Set.copyOf(chosen);
-        forEachSeparatedPair((api, node) -> api.ban(node, SPLIT_SECONDS, "split"));
+        updateBans();
     }
 
     void restore() {
-        forEachSeparatedPair(ApiClient::unban);
-        side = Set.of();
-        startTracker();
+        split(Set.of());
+        tracker.start();
         members.forEach((number, member) -> {
             if (member.process == null) {
                 run(number, member, Optional.empty());
@@ -277,32 +263,39 @@ public final class ProcessNetwork implements AutoCloseable {
         });
     }
 
-    private interface PairAction {
-        JsonNode apply(ApiClient api, String node) throws IOException;
+    /** Makes the bans agree with the split. Call this repeatedly: a member that is starting cannot be told yet. */
+    void updateBans() {
+        for (int number : running()) {
+            if (!side.isEmpty() && !nodes.containsKey(number)) {
+                read(number, "/v1/status")
+                        .ifPresent(
+                                status -> nodes.put(number, status.path("node").asText()));
+            }
+        }
+        for (int number : running()) {
+            api(number).ifPresent(api -> updateBans(number, api));
+        }
     }
 
-    private void forEachSeparatedPair(PairAction action) {
-        Map<Integer, String> nodes = new ConcurrentSkipListMap<>();
-        running()
-                .forEach(number -> read(number, "/v1/status")
-                        .ifPresent(
-                                status -> nodes.put(number, status.path("node").asText())));
-        for (int number : nodes.keySet()) {
-            nodes.forEach((other, node) -> {
-                if (side.contains(number) != side.contains(other)) {
-                    try {
-                        JsonNode unused = action.apply(api(number).orElseThrow(), node);
-                    } catch (IOException e) {
-                        throw new StartFailed("peer " + number + " did not ban another: " + e.getMessage(), e);
-                    }
+    private void updateBans(int number, ApiClient api) {
+        Set<Integer> banned = bans.computeIfAbsent(number, none -> new HashSet<>());
+        try {
+            for (Map.Entry<Integer, String> other : nodes.entrySet()) {
+                boolean isSeparated = side.contains(number) != side.contains(other.getKey());
+                if (isSeparated && banned.add(other.getKey())) {
+                    JsonNode unused = api.ban(other.getValue(), SPLIT_SECONDS, "split");
+                } else if (!isSeparated && banned.remove(other.getKey())) {
+                    JsonNode unused = api.unban(other.getValue());
                 }
-            });
+            }
+        } catch (IOException e) {
+            throw new StartFailed("peer " + (number + 1) + " did not change a ban: " + e.getMessage(), e);
         }
     }
 
     @Override
     public void close() {
-        killTracker();
+        tracker.kill();
         running().parallelStream().forEach(this::kill);
         Await.result(facilities.close(), "the event loops did not stop");
     }

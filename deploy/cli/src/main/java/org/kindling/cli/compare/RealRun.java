@@ -2,11 +2,9 @@ package org.kindling.cli.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.kindling.cli.node.Stopper;
 import org.kindling.peer.lab.compare.ChainWatch;
+import org.kindling.peer.lab.compare.Comparison;
 import org.kindling.peer.lab.compare.Design;
+import org.kindling.peer.lab.compare.DoubleSpends;
 import org.kindling.peer.lab.compare.FailurePlan;
+import org.kindling.peer.lab.compare.FinalityGaps;
 import org.kindling.peer.lab.compare.PaymentTimes;
 import org.kindling.peer.lab.compare.RunResult;
 import org.kindling.peer.shell.api.ApiClient;
@@ -40,6 +42,9 @@ final class RealRun {
     private static final long TAIL_SECONDS = 15;
     private static final double PROMPT_SECONDS = 10;
     private static final int OBSERVED_MEMBERS = 3;
+    /** As in the simulation, it makes no other payments in a plan with a double spend. */
+    private static final int DOUBLE_SPENDER = 0;
+
     private static final Height EXPIRY = Height.of(100_000);
 
     private final FailurePlan plan;
@@ -49,14 +54,17 @@ final class RealRun {
     private final ExecutorService workers = Executors.newCachedThreadPool();
     private final ChainWatch chain = new ChainWatch();
     private final PaymentTimes payments = new PaymentTimes();
+    private final FinalityGaps gaps = new FinalityGaps();
+    private final DoubleSpends doubleSpends;
+    private final Set<Long> conflicts = new HashSet<>();
+    private final Set<Integer> overloaded = new HashSet<>();
     private final Set<Integer> paying = new ConcurrentSkipListSet<>();
     private final Map<Long, String> finalBlocks = new ConcurrentHashMap<>();
     private final List<Newcomer> newcomers = new ArrayList<>();
     private final Map<Integer, Double> joinedAfter = new LinkedHashMap<>();
     private long startNanos;
     private int members;
-    private int conflicts;
-    private double bytesPerMember = Double.NaN;
+    private double longestGapSeconds;
 
     /** Counts from the moment its API answers, because simulated peers start at once. */
     private static final class Newcomer {
@@ -78,58 +86,87 @@ final class RealRun {
         this.founders = founders;
         this.members = founders;
         this.stopper = stopper;
+        this.doubleSpends = new DoubleSpends(network.spec(), network.account(DOUBLE_SPENDER));
     }
 
     /** Returns after the length of the plan, or early if stopped. */
     RunResult run() {
-        startNanos = System.nanoTime();
+        network.awaitAnswers(stopper);
+        Map<String, Long> receivedBefore = receivedByLink();
+        startNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Comparison.LEAD_SECONDS);
         List<FailurePlan.Incident> waiting = new ArrayList<>(plan.incidents());
+        double bytesPerMember = Double.NaN;
         try {
             while (second() < plan.seconds() + TAIL_SECONDS && !stopper.pause(TICK_MILLIS)) {
+                if (Double.isNaN(bytesPerMember) && second() >= plan.calmSeconds()) {
+                    bytesPerMember = receivedSince(receivedBefore) / (second() + Comparison.LEAD_SECONDS) / founders;
+                }
                 while (!waiting.isEmpty() && waiting.get(0).atSecond() <= second()) {
                     happen(waiting.remove(0));
                 }
+                network.updateBans();
                 if (second() < plan.seconds()) {
                     payOnce();
-                } else if (Double.isNaN(bytesPerMember)) {
-                    bytesPerMember = receivedPerSecond();
+                    longestGapSeconds = gaps.longestSeconds(second());
                 }
                 observe();
             }
         } finally {
             workers.shutdownNow();
         }
+        synchronized (payments) {
+            return result(Double.isNaN(bytesPerMember) ? 0 : bytesPerMember);
+        }
+    }
+
+    /** Messages, requests and suspicions are not measured here. */
+    private RunResult result(double bytesPerMember) {
         List<int[]> seconds = payments.bySecond(plan.seconds());
-        List<Double> joins = joinedAfter.values().stream().sorted().toList();
         return new RunResult(
                 Design.HYBRID,
-                0,
+                /* seed= */ 0,
                 seconds,
                 RunResult.outage(seconds),
                 count(false),
                 joined(false),
                 count(true),
                 joined(true),
-                joins.isEmpty() ? 0 : joins.get(joins.size() / 2),
-                conflicts,
-                0,
-                Double.isNaN(bytesPerMember) ? 0 : bytesPerMember,
-                0);
+                RunResult.median(joinedAfter.values()),
+                conflicts.size(),
+                /* messagesPerMember= */ 0,
+                bytesPerMember,
+                /* trackerRequests= */ 0,
+                /* serverRequests= */ 0,
+                payments.refusedAsBusy(),
+                payments.finality(plan.seconds(), second(), longestGapSeconds),
+                doubleSpends.counts(),
+                new RunResult.Lies(network.tracker().misled().size(), /* suspecting= */ 0));
     }
 
-    /** Bytes that a member receives in a second, on average, on the links that it has now. */
-    private double receivedPerSecond() {
-        List<Integer> running = network.running();
-        double sum = 0;
-        for (int number : running) {
+    /** Number of processes in which events waited for more than a quarter of a slot at some time. */
+    int overloaded() {
+        return overloaded.size();
+    }
+
+    /** Bytes received so far on each link of each member. */
+    private Map<String, Long> receivedByLink() {
+        Map<String, Long> received = new HashMap<>();
+        for (int number : network.running()) {
             for (JsonNode link : network.read(number, "/v1/peers")
                     .map(answer -> answer.path("peers"))
                     .orElse(MissingNode.getInstance())) {
-                Duration age = Duration.between(Instant.parse(link.path("since").asText()), Instant.now());
-                sum += link.path("receivedBytes").asDouble() / Math.max(1, age.toSeconds());
+                String name = number + " " + link.path("node").asText() + " "
+                        + link.path("since").asText();
+                received.put(name, link.path("receivedBytes").asLong());
             }
         }
-        return running.isEmpty() ? 0 : sum / running.size();
+        return received;
+    }
+
+    private double receivedSince(Map<String, Long> before) {
+        return receivedByLink().entrySet().stream()
+                .mapToLong(link -> link.getValue() - before.getOrDefault(link.getKey(), 0L))
+                .sum();
     }
 
     private double second() {
@@ -155,7 +192,7 @@ final class RealRun {
         switch (incident.kind()) {
             case NEWCOMERS -> add((int) incident.amount(), Optional.empty());
             case INVITED -> add((int) incident.amount(), capsule(running));
-            case KILL_SERVERS -> network.killTracker();
+            case KILL_SERVERS -> network.tracker().kill();
             case KILL_MEMBERS ->
                 running.subList(0, (int) Math.round(incident.amount() * running.size())).parallelStream()
                         .forEach(network::kill);
@@ -165,6 +202,8 @@ final class RealRun {
                 IntStream.range(from, members).forEach(side::add);
                 network.split(side);
             }
+            case DOUBLE_SPEND -> spendTwice();
+            case LYING_TRACKER -> network.tracker().lie();
             case RESTORE -> network.restore();
         }
     }
@@ -186,9 +225,36 @@ final class RealRun {
 
     // ------------------------------------------------------------------ payments
 
+    /** Each payee hands its payment to its own peer. */
+    private void spendTwice() {
+        List<Integer> running =
+                network.running().stream().filter(number -> number < founders).toList();
+        List<Integer> payees = running.isEmpty() ? List.of() : List.of(running.get(0), running.get(running.size() - 1));
+        String account =
+                "/v1/accounts/" + doubleSpends.payer().text(network.spec().addressPrefix());
+        long nonce = payees.stream()
+                .flatMap(payee -> network.read(payee, account).stream())
+                .mapToLong(answer -> answer.path("nextNonce").asLong())
+                .max()
+                .orElse(0);
+        List<Transaction> two = doubleSpends.attempt(nonce, network.account(1), network.account(2));
+        for (int i = 0; i < payees.size(); i++) {
+            Transaction payment = two.get(i);
+            network.api(payees.get(i))
+                    .ifPresent(api -> workers.execute(() -> {
+                        if (Submission.of(api, payment) == Submission.ACCEPTED) {
+                            doubleSpends.accepted(payment.id());
+                        }
+                    }));
+        }
+    }
+
     private void payOnce() {
         List<Integer> ready = new ArrayList<>(network.running());
         ready.removeIf(member -> member >= founders || paying.contains(member));
+        if (plan.has(FailurePlan.Kind.DOUBLE_SPEND)) {
+            ready.removeIf(member -> member == DOUBLE_SPENDER);
+        }
         if (ready.isEmpty()) {
             return;
         }
@@ -229,13 +295,13 @@ final class RealRun {
         synchronized (payments) {
             payments.submitted(payment.id(), submitted);
         }
-        try {
-            JsonNode unused = api.get().submit(payment);
-            synchronized (payments) {
-                payments.accepted(payment.id());
+        Submission answer = Submission.of(api.get(), payment);
+        synchronized (payments) {
+            switch (answer) {
+                case ACCEPTED -> payments.accepted(payment.id());
+                case BUSY -> payments.refusedAsBusy(payment.id());
+                case FAILED -> {} // counts as failed unless a block contains it
             }
-        } catch (IOException killedOrRefused) {
-            // counts as failed unless a block contains it
         }
     }
 
@@ -248,13 +314,23 @@ final class RealRun {
                 .limit(OBSERVED_MEMBERS)
                 .flatMap(number -> tip(number).stream())
                 .toList();
+        tips.forEach(tip -> gaps.reached(tip.finalHeight(), second()));
+        ChainWatch.Progress progress = chain.update(tips);
+        doubleSpends.update(progress);
         synchronized (payments) {
-            payments.update(chain.update(tips), second());
+            payments.update(progress, second());
         }
+        running.stream().limit(1).filter(this::isOverloaded).forEach(overloaded::add);
         long highest = tips.stream().mapToLong(ChainWatch.Tip::height).max().orElse(0);
         for (Newcomer newcomer : newcomers) {
             observe(newcomer, highest);
         }
+    }
+
+    private boolean isOverloaded(int number) {
+        return network.read(number, "/v1/status")
+                .filter(status -> status.at("/load/eventWaitMillis").asLong() > Comparison.SLOT_MILLIS / 4)
+                .isPresent();
     }
 
     private void observe(Newcomer newcomer, long highest) {
@@ -286,7 +362,9 @@ final class RealRun {
         JsonNode last = finality.get().path("final");
         long finalHeight = last.path("height").asLong();
         String known = finalBlocks.putIfAbsent(finalHeight, last.path("block").asText());
-        conflicts += known != null && !known.equals(last.path("block").asText()) ? 1 : 0;
+        if (known != null && !known.equals(last.path("block").asText())) {
+            conflicts.add(finalHeight);
+        }
         ChainWatch.Tip tip = new ChainWatch.Tip(
                 Hash.fromHex(head.get().path("id").asText()),
                 head.get().path("height").asLong(),

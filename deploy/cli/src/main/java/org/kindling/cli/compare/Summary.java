@@ -1,54 +1,101 @@
 package org.kindling.cli.compare;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.kindling.peer.lab.compare.Comparison;
 import org.kindling.peer.lab.compare.Design;
+import org.kindling.peer.lab.compare.FailurePlan;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
 import org.kindling.peer.lab.compare.RunResult;
 import org.kindling.peer.lab.compare.RunResult.Outcome;
 
-/** The results of a comparison by design: the median of each figure over the seeds, and its range. */
+/** The results of a comparison by design: the median of each figure over the seeds, its range, and the best designs. */
 final class Summary {
-    private record Figure(String slug, String title, ToDoubleFunction<RunResult> value, String format) {}
+    /** Follows a cell of the best designs in plain text. */
+    static final String BEST = " *";
 
-    private static final List<Figure> FIGURES = List.of(
-            new Figure("failedPercent", "Payments failed, %", run -> share(run, Outcome.FAILED), "%.1f"),
-            new Figure(
-                    "promptlyFinalPercent", "Payments final within 10 s, %", run -> share(run, Outcome.FINAL), "%.1f"),
-            new Figure("outageSeconds", "Longest outage, s", RunResult::outageSeconds, "%.0f"),
-            new Figure("newcomersJoined", "Newcomers admitted within 10 s", RunResult::newcomersJoined, "%.0f"),
-            new Figure("invitedJoined", "Invited members admitted within 10 s", RunResult::invitedJoined, "%.0f"),
-            new Figure("joinSeconds", "Time to join, s", RunResult::joinSeconds, "%.1f"),
-            new Figure("conflicts", "Final blocks reverted", RunResult::conflicts, "%.0f"),
-            new Figure(
-                    "messagesPerMember",
-                    "Messages received per member and second",
-                    RunResult::messagesPerMember,
-                    "%.1f"),
-            new Figure(
-                    "kilobytesPerMember",
-                    "KB received per member and second",
-                    run -> run.bytesPerMember() / 1_000,
-                    "%.2f"),
-            new Figure("trackerRequests", "Requests to tracker or entry node", RunResult::trackerRequests, "%.0f"));
+    private static final int HIGHER = 1;
+    private static final int LOWER = -1;
+    private static final int NEITHER = 0;
 
+    /**
+     * A row of the table.
+     *
+     * @param better the sign of a difference that is an advantage
+     * @param noise a difference up to this is a tie
+     */
+    private record Line(Figure figure, int better, double noise) {}
+
+    private static final List<Line> LINES = List.of(
+            new Line(Figure.ACCEPTED, HIGHER, 2),
+            new Line(Figure.FINAL, HIGHER, 2),
+            new Line(Figure.BUSY, LOWER, 0),
+            new Line(Figure.UNFINISHED, LOWER, 0),
+            new Line(Figure.OUTAGE, LOWER, 2),
+            new Line(Figure.FINALITY_GAP, LOWER, 4),
+            new Line(Figure.MEDIAN_WAIT, LOWER, 1),
+            new Line(Figure.LONGEST_WAIT, LOWER, 4),
+            new Line(Figure.ACCEPTED_TWICE, LOWER, 0),
+            new Line(Figure.UNDONE, LOWER, 0),
+            new Line(Figure.CONFLICTS, LOWER, 0),
+            new Line(Figure.NEWCOMERS, HIGHER, 0),
+            new Line(Figure.INVITED, HIGHER, 0),
+            new Line(Figure.JOIN, NEITHER, 0),
+            new Line(Figure.MISLED, LOWER, 0),
+            new Line(Figure.SUSPECTING, NEITHER, 0),
+            new Line(Figure.MESSAGES, LOWER, 1),
+            new Line(Figure.KILOBYTES, LOWER, 0.2),
+            new Line(Figure.CENTRAL_REQUESTS, LOWER, 0));
+
+    /** @param text such as {@code 4 (3–6)} */
+    record Cell(String text, boolean isBest) {}
+
+    /** @param cells one for each design */
+    record Row(String title, List<Cell> cells) {}
+
+    private final FailurePlan plan;
+    private final int members;
     private final Map<Design, List<RunResult>> runs = new LinkedHashMap<>();
+    private final RunResult any;
 
-    /** @param results not empty */
-    Summary(List<RunResult> results) {
+    /**
+     * @param members at the start
+     * @param results not empty
+     */
+    Summary(FailurePlan plan, int members, List<RunResult> results) {
+        this.plan = plan;
+        this.members = members;
+        this.any = results.get(0);
         results.forEach(result ->
                 runs.computeIfAbsent(result.design(), none -> new ArrayList<>()).add(result));
     }
 
-    private static double share(RunResult run, Outcome outcome) {
-        return run.payments() == 0 ? 0 : 100.0 * run.payments(outcome) / run.payments();
+    /** Such as "1 seed" and "2 seeds". */
+    static String counted(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    FailurePlan plan() {
+        return plan;
+    }
+
+    int members() {
+        return members;
     }
 
     List<Design> designs() {
         return List.copyOf(runs.keySet());
+    }
+
+    private List<RunResult> runs(Design design) {
+        return runs.getOrDefault(design, List.of());
     }
 
     int seeds() {
@@ -62,58 +109,145 @@ final class Summary {
         return heads;
     }
 
-    /** One row for each figure, with its title and a cell for each design, such as {@code 4 (3–6)}. */
-    List<List<String>> rows() {
-        List<List<String>> rows = new ArrayList<>();
-        for (Figure figure : FIGURES) {
-            List<String> row = new ArrayList<>(List.of(figure.title() + total(figure)));
-            runs.values().forEach(of -> row.add(cell(figure, of)));
-            rows.add(row);
+    /** The figures that say something about this plan. */
+    List<Figure> figures() {
+        return LINES.stream().map(Line::figure).filter(this::isRelevant).toList();
+    }
+
+    private boolean isRelevant(Figure figure) {
+        return switch (figure) {
+            case NEWCOMERS -> any.newcomers() > 0;
+            case INVITED -> any.invited() > 0;
+            case JOIN -> any.newcomers() + any.invited() > 0;
+            case ACCEPTED_TWICE, UNDONE -> plan.has(Kind.DOUBLE_SPEND);
+            case MISLED, SUSPECTING -> plan.has(Kind.LYING_TRACKER);
+            case BUSY, UNFINISHED -> hasHappened(figure);
+            default -> true;
+        };
+    }
+
+    private boolean hasHappened(Figure figure) {
+        return runs.values().stream().flatMap(List::stream).anyMatch(run -> figure.of(run) > 0);
+    }
+
+    List<Row> rows() {
+        List<Row> rows = new ArrayList<>();
+        for (Figure figure : figures()) {
+            List<Design> best = best(figure);
+            rows.add(new Row(
+                    figure.title() + total(figure),
+                    designs().stream()
+                            .map(design -> new Cell(cell(figure, design), best.contains(design)))
+                            .toList()));
         }
         return rows;
     }
 
-    /** How many new members there were, for the figures about them. */
+    /** The rows for a terminal. */
+    List<List<String>> textRows() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Row row : rows()) {
+            List<String> cells = new ArrayList<>(List.of(row.title()));
+            row.cells().forEach(cell -> cells.add(cell.text() + (cell.isBest() ? BEST : "")));
+            rows.add(cells);
+        }
+        return rows;
+    }
+
+    /** What a count is a part of. */
     private String total(Figure figure) {
-        RunResult any = runs.values().iterator().next().get(0);
-        return switch (figure.slug()) {
-            case "newcomersJoined" -> ", of " + any.newcomers();
-            case "invitedJoined" -> ", of " + any.invited();
+        return switch (figure) {
+            case NEWCOMERS -> ", of " + any.newcomers();
+            case INVITED -> ", of " + any.invited();
+            case ACCEPTED_TWICE -> ", of " + any.doubleSpends().attempts();
+            case MESSAGES, KILOBYTES -> ", " + members + " members";
             default -> "";
         };
     }
 
-    private static String cell(Figure figure, List<RunResult> of) {
-        double[] sorted = of.stream().mapToDouble(figure.value()).sorted().toArray();
-        String median = format(figure, sorted[sorted.length / 2]);
-        String least = format(figure, sorted[0]);
-        String most = format(figure, sorted[sorted.length - 1]);
+    /** In ascending order. */
+    private List<Double> values(Figure figure, Design design) {
+        return runs(design).stream()
+                .filter(figure::isMeasured)
+                .map(figure::of)
+                .sorted()
+                .toList();
+    }
+
+    /** 0 if it was measured in no run. */
+    double median(Figure figure, Design design) {
+        return RunResult.median(values(figure, design));
+    }
+
+    private String cell(Figure figure, Design design) {
+        List<Double> values = values(figure, design);
+        if (values.isEmpty()) {
+            return "–";
+        }
+        String median = figure.format(median(figure, design));
+        String least = figure.format(values.get(0));
+        String most = figure.format(values.get(values.size() - 1));
         return least.equals(most) ? median : median + " (" + least + "–" + most + ")";
     }
 
-    private static String format(Figure figure, double value) {
-        return String.format(Locale.ROOT, figure.format(), value);
+    /** The designs whose median is the best one or ties with it; none if all tie. */
+    private List<Design> best(Figure figure) {
+        Line line =
+                LINES.stream().filter(one -> one.figure() == figure).findFirst().orElseThrow();
+        List<Design> measured = designs().stream()
+                .filter(design -> !values(figure, design).isEmpty())
+                .toList();
+        double top = measured.stream()
+                .mapToDouble(design -> line.better() * median(figure, design))
+                .max()
+                .orElse(0);
+        List<Design> best = measured.stream()
+                .filter(design -> line.better() * median(figure, design) >= top - line.noise())
+                .toList();
+        return best.size() == measured.size() ? List.of() : best;
     }
 
-    /** The medians by design and figure. */
-    Map<Design, Map<String, Double>> medians() {
-        Map<Design, Map<String, Double>> medians = new LinkedHashMap<>();
-        runs.forEach((design, of) -> {
-            Map<String, Double> figures = new LinkedHashMap<>();
-            for (Figure figure : FIGURES) {
-                double[] sorted =
-                        of.stream().mapToDouble(figure.value()).sorted().toArray();
-                figures.put(figure.slug(), sorted[sorted.length / 2]);
-            }
-            medians.put(design, figures);
-        });
-        return medians;
+    /** The figures in which this design is the best, alone or with others. */
+    List<Figure> wins(Design design) {
+        return figures().stream()
+                .filter(figure -> best(figure).contains(design))
+                .toList();
+    }
+
+    /** Sentences that are needed to read the table rightly. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        IntSummaryStatistics seeds = Arrays.stream(Design.values())
+                .mapToInt(design -> runs(design).size())
+                .summaryStatistics();
+        if (seeds.getMin() != seeds.getMax()) {
+            notes.add("The comparison was interrupted: the designs have " + seeds.getMin() + " to "
+                    + counted(seeds.getMax(), "finished run") + ".");
+        }
+        notes.add("Traffic is measured while all designs have the same " + members + " members: for "
+                + (Comparison.LEAD_SECONDS + plan.calmSeconds()) + " s"
+                + (plan.incidents().isEmpty() ? "." : " before the first event."));
+        if (hasHappened(Figure.BUSY)) {
+            notes.add("Overload made payments fail: peers refused them as busy in "
+                    + designs().stream()
+                            .filter(design -> runs(design).stream().anyMatch(run -> run.refusedAsBusy() > 0))
+                            .map(Design::title)
+                            .collect(joining(", "))
+                    + ".");
+        }
+        if (hasHappened(Figure.UNFINISHED)) {
+            notes.add("A payment that is not final at the end counts with the time that it has waited until then.");
+        }
+        if (plan.has(Kind.LYING_TRACKER)) {
+            notes.add("Only the tracker lies. The server and the hash table stay honest.");
+        }
+        return notes;
     }
 
     /** Average numbers of payments by second and outcome, over all seeds. */
     List<double[]> timeline(Design design) {
         List<double[]> timeline = new ArrayList<>();
-        List<RunResult> of = runs.getOrDefault(design, List.of());
+        List<RunResult> of = runs(design);
         for (RunResult run : of) {
             for (int second = 0; second < run.seconds().size(); second++) {
                 if (timeline.size() <= second) {
@@ -128,16 +262,25 @@ final class Summary {
         return timeline;
     }
 
+    /** The longest wait until final by the second of the submission, as the median over all seeds. */
+    double[] waits(Design design) {
+        return IntStream.range(0, plan.seconds())
+                .mapToDouble(second -> RunResult.median(runs(design).stream()
+                        .map(run -> run.finality().waitSeconds().get(second))
+                        .toList()))
+                .toArray();
+    }
+
     /** One row for each run: design, seed and all figures, for spreadsheets. */
     List<List<String>> runRows() {
         List<List<String>> rows = new ArrayList<>();
         List<String> heads = new ArrayList<>(List.of("design", "seed", "payments"));
-        FIGURES.forEach(figure -> heads.add(figure.slug()));
+        Arrays.stream(Figure.values()).map(Figure::slug).forEach(heads::add);
         rows.add(heads);
         runs.forEach((design, of) -> of.forEach(run -> {
             List<String> row = new ArrayList<>(
                     List.of(design.slug(), Long.toString(run.seed()), Integer.toString(run.payments())));
-            FIGURES.forEach(figure -> row.add(format(figure, figure.value().applyAsDouble(run))));
+            Arrays.stream(Figure.values()).forEach(figure -> row.add(figure.format(figure.of(run))));
             rows.add(row);
         }));
         return rows;

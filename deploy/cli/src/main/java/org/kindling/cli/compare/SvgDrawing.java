@@ -1,6 +1,7 @@
 package org.kindling.cli.compare;
 
 import java.util.Locale;
+import org.kindling.protocol.Printable;
 
 /** Draws as SVG. */
 final class SvgDrawing implements Drawing {
@@ -15,9 +16,11 @@ final class SvgDrawing implements Drawing {
                 escape(title)));
     }
 
-    /** Escapes text for HTML and XML. */
+    /** Escapes text for HTML and XML, and replaces the characters that XML 1.0 §2.2 forbids. */
     static String escape(String text) {
-        return text.replace("&", "&amp;")
+        return Printable.line(text)
+                .replaceAll("[\\x{FFFE}\\x{FFFF}]", "?")
+                .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;")

@@ -1,5 +1,6 @@
 package org.kindling.cli.show;
 
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -9,16 +10,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import org.kindling.cli.compare.Submission;
 import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.node.RunningPeer.ApiAddress;
 import org.kindling.cli.node.Stopper;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.TrackerFact;
+import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.lab.compare.ChainWatch;
+import org.kindling.peer.lab.compare.DoubleSpends;
+import org.kindling.peer.lab.compare.FinalityGaps;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Transaction;
 
 /**
  * One of the networks that are compared: its members, and the server or tracker, if there is one.
@@ -32,13 +43,21 @@ abstract class LiveNetwork implements AutoCloseable {
     private final NetworkPlan plan;
     private final Map<Integer, Member> members = new ConcurrentSkipListMap<>();
     private final ChainWatch chain = new ChainWatch();
-    private final Payments payments = new Payments();
+    private final Payments payments;
+    private final DoubleSpends doubleSpends;
+    private final FinalityGaps gaps = new FinalityGaps();
+    private final Set<Integer> suspecting = new ConcurrentSkipListSet<>();
     private final Transfers transfers = new Transfers();
     private volatile boolean isRunningBefore;
-    private volatile IntSupplier clock = () -> 0;
+    private volatile DoubleSupplier clock = () -> 0;
+    private volatile Set<Integer> cutOff = Set.of();
+    /** The last second in which a peer answered slowly or refused a payment as busy. */
+    private volatile double overloadedAt = Double.NEGATIVE_INFINITY;
 
     LiveNetwork(NetworkPlan plan) {
         this.plan = plan;
+        this.payments = new Payments(plan.promptSeconds());
+        this.doubleSpends = new DoubleSpends(plan.spec(), plan.doubleSpender());
     }
 
     static LiveNetwork of(NetworkPlan plan) {
@@ -55,6 +74,20 @@ abstract class LiveNetwork implements AutoCloseable {
 
     final Payments payments() {
         return payments;
+    }
+
+    final DoubleSpends doubleSpends() {
+        return doubleSpends;
+    }
+
+    /** The members on the far side of the split; none if there is no split. */
+    final Set<Integer> cutOff() {
+        return cutOff;
+    }
+
+    /** @param seconds the present time of the page; 0 until all networks run */
+    final void follow(DoubleSupplier seconds) {
+        clock = seconds;
     }
 
     final Transfers transfers() {
@@ -93,10 +126,43 @@ abstract class LiveNetwork implements AutoCloseable {
     abstract void killMembers(Set<Integer> numbers);
 
     /** Separates these members from all others. */
-    abstract void split(Set<Integer> side);
+    final void split(Set<Integer> side) {
+        cutOff = Set.copyOf(side);
+        updateLinks();
+    }
 
-    /** Restarts all that was killed, and ends the split. */
+    /** Makes the links agree with {@link #cutOff}. */
+    abstract void updateLinks();
+
+    /** Makes the tracker lie, if there is one, and starts members in the way that is usual in this network. */
+    abstract void lieTo(List<Integer> newcomers);
+
+    /** Restarts all that was killed, and makes the tracker honest. */
     abstract void restore();
+
+    /** Submits a payment for this member and waits for the answer. */
+    final Submission submit(ApiClient api, Member member, Transaction payment) {
+        Submission answer = Submission.of(api, payment);
+        if (answer == Submission.BUSY) {
+            overloadedAt = clock.getAsDouble();
+        } else if (answer == Submission.ACCEPTED && plan.architecture() == Architecture.SERVER) {
+            transfers.add(Transfers.Kind.PAYMENT, member.number(), CENTRE);
+        }
+        return answer;
+    }
+
+    /** Asks a peer. It is overloaded if the question or its events wait for a quarter of the time between blocks. */
+    final <T> Future<T> ask(RunningPeer peer, Function<PeerView, T> question) {
+        double asked = clock.getAsDouble();
+        return peer.node().ask(question).onSuccess(answer -> {
+            double now = clock.getAsDouble();
+            double waitMillis = Math.max(
+                    1_000 * (now - asked), (double) peer.node().vitals().eventWaitMillis());
+            if (waitMillis >= plan.spec().blockIntervalMillis() / 4.0) {
+                overloadedAt = now;
+            }
+        });
+    }
 
     /** Starts a peer and reports what it receives. */
     final RunningPeer startPeer(int number, PeerOptions options) {
@@ -109,8 +175,12 @@ abstract class LiveNetwork implements AutoCloseable {
         transfers.know(peer.node().node(), number);
         peer.node().listen(fact -> {
             transfers.heard(number, fact);
-            if (isRunningBefore && fact instanceof Fact.SubmissionSettled settled) {
-                payments.submitted(settled.transaction(), clock.getAsInt());
+            if (fact instanceof VotingFact.Finalised finalised) {
+                gaps.reached(finalised.height().value(), clock.getAsDouble());
+            } else if (fact instanceof TrackerFact.Suspected) {
+                suspecting.add(number);
+            } else if (isRunningBefore && fact instanceof Fact.SubmissionSettled settled) {
+                payments.submitted(settled.transaction(), clock.getAsDouble());
                 if (!settled.verdict().isAccepted()) {
                     payments.failed(settled.transaction());
                 }
@@ -118,14 +188,9 @@ abstract class LiveNetwork implements AutoCloseable {
         });
     }
 
-    /**
-     * Takes over a member that runs already. Its payments are those that others submit to its peer.
-     *
-     * @param seconds the present second of the page
-     */
-    final Member adopt(int number, RunningPeer peer, IntSupplier seconds) {
+    /** Takes over a member that runs already. Its payments are those that others submit to its peer. */
+    final Member adopt(int number, RunningPeer peer) {
         isRunningBefore = true;
-        clock = seconds;
         Member member = add(number);
         member.started(peer);
         observe(number, peer);
@@ -149,6 +214,9 @@ abstract class LiveNetwork implements AutoCloseable {
     /** Whether the server or tracker runs; empty if there is none. */
     abstract Optional<Boolean> hasServer();
 
+    /** Adds what only this kind of network has to its state. */
+    abstract void describe(JsonObject state);
+
     /** A capsule with which a peer elsewhere can join; empty if there is none. */
     abstract Optional<String> invitation();
 
@@ -160,7 +228,9 @@ abstract class LiveNetwork implements AutoCloseable {
         List<ChainWatch.Tip> tips = new ArrayList<>();
         members().forEach(member -> tip(member).ifPresent(tips::add));
         ChainWatch.Progress progress = chain.update(tips);
-        payments.update(progress.included(), progress.newlyFinal());
+        double now = clock.getAsDouble();
+        payments.update(progress.included(), progress.newlyFinal(), now);
+        doubleSpends.update(progress);
         Map<Hash, Integer> branches = chain.branches(tips);
         JsonArray rows = new JsonArray();
         for (Member member : members()) {
@@ -176,7 +246,22 @@ abstract class LiveNetwork implements AutoCloseable {
         JsonObject state = new JsonObject()
                 .put("kind", plan.architecture().slug())
                 .put("members", rows)
-                .put("links", links());
+                .put("links", links())
+                .put("cutOff", new JsonArray(cutOff.stream().sorted().toList()))
+                .put("suspecting", suspecting.size())
+                .put("overloaded", now - overloadedAt <= plan.promptSeconds())
+                .put("promptSeconds", plan.promptSeconds())
+                .put(
+                        "doubleSpends",
+                        new JsonArray(doubleSpends.fates().stream()
+                                .map(two ->
+                                        new JsonArray(two.stream().map(Slug::of).toList()))
+                                .toList()));
+        if (plan.spec().voting().isOn()) {
+            state.put("withoutFinality", (int) gaps.presentSeconds(now))
+                    .put("longestWithoutFinality", (int) gaps.longestSeconds(now));
+        }
+        describe(state);
         hasServer().ifPresent(isRunning -> state.put("server", isRunning));
         return state;
     }

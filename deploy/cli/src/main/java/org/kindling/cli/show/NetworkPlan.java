@@ -34,6 +34,8 @@ record NetworkPlan(
      */
     private static final int LINKS = 3;
 
+    private static final int PROMPT_BLOCKS = 5;
+
     static NetworkPlan of(
             Architecture architecture, int members, long slotMillis, Facilities facilities, String host, Path folder) {
         String name = "show-" + architecture.slug();
@@ -49,6 +51,16 @@ record NetworkPlan(
                     .listeningOn(host, 0);
             return number < validators.size() ? options.validating(validators.get(number)) : options;
         });
+    }
+
+    /** A payment that takes longer to become final is late. Rationale: it usually takes two to three blocks. */
+    int promptSeconds() {
+        return (int) Math.max(PROMPT_BLOCKS, Math.ceil(PROMPT_BLOCKS * spec.blockIntervalMillis() / 1_000.0));
+    }
+
+    /** An account that belongs to no member. */
+    KeyPair doubleSpender() {
+        return account(ACCOUNTS - 1);
     }
 
     KeyPair account(int member) {

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.kindling.protocol.crypto.Hash;
 
 /**
- * Counts the payments of a network by the second of their submission and by their present state. Keeps the last hour.
- * Thread-safe.
+ * Counts the payments of a network by the second of their submission and by their present state, and keeps how long
+ * they waited for finality. Keeps the last hour. Thread-safe.
  */
 final class Payments {
     private static final int SECONDS_MAX = 3_600;
@@ -33,7 +33,18 @@ final class Payments {
         }
     }
 
-    private record Payment(int second, State state) {}
+    /** Column of the payments that were final in time. */
+    private static final int PROMPT = 4;
+    /** Column of the longest time until a payment was final, in whole seconds. */
+    private static final int WAIT = 5;
+
+    private record Payment(double submitted, State state) {
+        int second() {
+            return (int) submitted;
+        }
+    }
+
+    private final int promptSeconds;
 
     /** Payments that are not final. */
     private final Map<Hash, Payment> open = new LinkedHashMap<>();
@@ -41,10 +52,15 @@ final class Payments {
     private final TreeMap<Integer, int[]> seconds = new TreeMap<>();
     private final Set<Integer> changed = new TreeSet<>();
 
+    /** @param promptSeconds a payment that is final within this time is final in time */
+    Payments(int promptSeconds) {
+        this.promptSeconds = promptSeconds;
+    }
+
     /** Call this before the payment is sent, because it may be in a block before the answer arrives. */
-    synchronized void submitted(Hash payment, int second) {
+    synchronized void submitted(Hash payment, double second) {
         open.put(payment, new Payment(second, State.WAITING));
-        count(second, State.WAITING, 1);
+        count((int) second, State.WAITING, 1);
         while (seconds.size() > SECONDS_MAX) {
             int oldest = seconds.firstKey();
             seconds.remove(oldest);
@@ -52,7 +68,7 @@ final class Payments {
         }
     }
 
-    /** The payment was refused or not answered. If it is found in a block later, it counts as included. */
+    /** The payment was refused or not answered. If it is found in a block in time, it counts as included. */
     synchronized void failed(Hash payment) {
         Payment known = open.get(payment);
         if (known != null && known.state() == State.WAITING) {
@@ -61,8 +77,13 @@ final class Payments {
     }
 
     /** No payment could be created, because the account could not be read. */
-    synchronized void failed(int second) {
-        count(second, State.FAILED, 1);
+    synchronized void failed(double second) {
+        count((int) second, State.FAILED, 1);
+    }
+
+    /** Whether a payment can still become final in time. */
+    synchronized boolean hasYoung(double now) {
+        return open.values().stream().anyMatch(payment -> now - payment.submitted() <= promptSeconds);
     }
 
     /**
@@ -71,12 +92,16 @@ final class Payments {
      * @param included payments in blocks that are not final
      * @param newlyFinal payments in blocks that have become final since the last call
      */
-    synchronized void update(Set<Hash> included, Set<Hash> newlyFinal) {
+    synchronized void update(Set<Hash> included, Set<Hash> newlyFinal, double now) {
+        open.values().removeIf(payment -> payment.state() == State.FAILED && now - payment.submitted() > promptSeconds);
         for (Hash payment : newlyFinal) {
             Payment known = open.remove(payment);
             if (known != null) {
                 count(known.second(), known.state(), -1);
-                count(known.second(), State.FINAL, 1);
+                int[] counts = count(known.second(), State.FINAL, 1);
+                double waited = now - known.submitted();
+                counts[PROMPT] += waited <= promptSeconds ? 1 : 0;
+                counts[WAIT] = Math.max(counts[WAIT], (int) Math.round(waited));
             }
         }
         for (Map.Entry<Hash, Payment> entry : open.entrySet()) {
@@ -93,17 +118,19 @@ final class Payments {
     private void move(Hash payment, Payment known, State to) {
         count(known.second(), known.state(), -1);
         count(known.second(), to, 1);
-        open.put(payment, new Payment(known.second(), to));
+        open.put(payment, new Payment(known.submitted(), to));
     }
 
-    private void count(int second, State state, int difference) {
-        int[] counts = seconds.computeIfAbsent(second, none -> new int[State.values().length]);
+    private int[] count(int second, State state, int difference) {
+        int[] counts = seconds.computeIfAbsent(second, none -> new int[WAIT + 1]);
         counts[state.column] += difference;
         changed.add(second);
+        return counts;
     }
 
     /**
-     * The seconds that have changed since the last call, each as {@code [second, final, included, waiting, failed]}.
+     * The seconds that have changed since the last call, each as
+     * {@code [second, final, included, waiting, failed, final in time, longest wait]}.
      */
     synchronized JsonArray changes() {
         JsonArray rows = new JsonArray();

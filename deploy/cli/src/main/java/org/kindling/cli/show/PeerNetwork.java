@@ -1,18 +1,22 @@
 package org.kindling.cli.show;
 
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import org.jspecify.annotations.Nullable;
+import org.kindling.cli.compare.StagedTracker;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.PeerWaves;
 import org.kindling.cli.node.RunningPeer;
@@ -28,32 +32,37 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.tracker.Tracker;
-import org.kindling.tracker.TrackerOptions;
 
 /** Members who each run a peer, with or without a tracker. */
 final class PeerNetwork extends LiveNetwork {
-    private static final String LOOPBACK = "127.0.0.1";
     /** The number of the first peer that runs elsewhere. */
     private static final int GUESTS_FROM = 10_000;
 
     private static final long POLL_MILLIS = 100;
 
-    /** What the peer of a member reported last. */
-    private record Report(ChainWatch.Tip tip, List<NodeId> links) {}
+    /** Finality needs more than this share of the stake; the addition covers rounding. */
+    private static final double TWO_THIRDS = 2.0 / 3 + 1e-9;
+
+    /**
+     * What the peer of a member reported last.
+     *
+     * @param share of its validator in all stake
+     * @param validators of the whole network
+     */
+    private record Report(ChainWatch.Tip tip, List<NodeId> links, double share, int validators) {}
 
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
     private final Map<NodeId, Integer> numbers = new ConcurrentHashMap<>();
     /** Linked peers that run elsewhere. */
     private final Map<NodeId, Integer> guests = new ConcurrentHashMap<>();
 
-    private @Nullable volatile Tracker tracker;
-    /** The port of the tracker, 0 before the first start. */
-    private int trackerPort;
-
-    private Set<Integer> side = Set.of();
+    private final StagedTracker tracker;
+    /** The nodes that each member has banned for a split; bans outlast a restart. */
+    private final Map<Integer, Set<NodeId>> bans = new HashMap<>();
 
     PeerNetwork(NetworkPlan plan) {
         super(plan);
+        this.tracker = new StagedTracker(plan.facilities().vertx());
     }
 
     private boolean hasTracker() {
@@ -81,13 +90,12 @@ final class PeerNetwork extends LiveNetwork {
      * @param running its tracker, if it runs
      * @param port of the tracker, for a restart
      */
-    void adopt(List<RunningPeer> peers, @Nullable Tracker running, int port, IntSupplier seconds) {
-        tracker = running;
-        trackerPort = port;
+    void adopt(List<RunningPeer> peers, Optional<Tracker> running, int port) {
+        tracker.adopt(running, port);
         for (RunningPeer peer : peers) {
             int number = numbers.size();
             numbers.put(peer.node().node(), number);
-            adopt(number, peer, seconds);
+            adopt(number, peer);
         }
     }
 
@@ -100,28 +108,29 @@ final class PeerNetwork extends LiveNetwork {
     private Member startMember(int number, PeerOptions options) {
         Member member = add(number);
         run(member, options);
+        updateLinks();
         return member;
     }
 
     private void run(Member member, PeerOptions options) {
-        RunningPeer peer = startPeer(member.number(), hasTracker() ? options.asking(List.of(trackerUrl())) : options);
+        RunningPeer peer = startPeer(member.number(), hasTracker() ? options.asking(List.of(tracker.url())) : options);
         numbers.put(peer.node().node(), member.number());
         member.started(peer);
     }
 
-    private String trackerUrl() {
-        return "http://" + LOOPBACK + ":" + trackerPort;
+    private void startTracker() {
+        if (hasTracker()) {
+            tracker.start();
+        }
     }
 
-    private void startTracker() {
-        if (hasTracker() && tracker == null) {
-            Tracker started = Await.result(
-                    Tracker.start(
-                            plan().facilities().vertx(),
-                            TrackerOptions.standard().listeningOn(LOOPBACK, trackerPort)),
-                    "the tracker did not start");
-            trackerPort = URI.create(started.url()).getPort();
-            tracker = started;
+    @Override
+    void lieTo(List<Integer> newcomers) {
+        if (hasTracker()) {
+            tracker.lie();
+            addNewcomers(newcomers);
+        } else {
+            invite(newcomers);
         }
     }
 
@@ -144,11 +153,7 @@ final class PeerNetwork extends LiveNetwork {
 
     @Override
     void killServer() {
-        Tracker running = tracker;
-        tracker = null;
-        if (running != null) {
-            Await.result(running.close(), "the tracker did not stop");
-        }
+        tracker.kill();
     }
 
     @Override
@@ -161,36 +166,30 @@ final class PeerNetwork extends LiveNetwork {
     }
 
     @Override
-    void split(Set<Integer> chosen) {
-        side = Set.copyOf(chosen);
-        forEachSeparatedPair((member, other) -> new Instruction.Ban(other.hex(), "split", Ban.LASTS_MILLIS_MAX));
-    }
-
-    @Override
     void restore() {
-        forEachSeparatedPair((member, other) -> new Instruction.Unban(other.hex()));
-        side = Set.of();
         startTracker();
         members().stream().filter(member -> !member.isAlive()).toList().parallelStream()
                 .forEach(member -> run(member, plan().peers().apply(member.number())));
     }
 
-    private interface PairInstruction {
-        Instruction of(Member member, NodeId other);
-    }
-
-    /** Instructs each running peer about each node on the other side of the split. */
-    private void forEachSeparatedPair(PairInstruction instruction) {
+    /** Each running peer bans the nodes on the other side of the split, and no others. */
+    @Override
+    void updateLinks() {
+        List<Future<Void>> instructions = new ArrayList<>();
         for (Member member : members()) {
+            Set<NodeId> banned = bans.computeIfAbsent(member.number(), none -> new HashSet<>());
             member.peer()
                     .ifPresent(peer -> numbers.forEach((node, number) -> {
-                        if (side.contains(number) != side.contains(member.number())) {
-                            Await.result(
-                                    peer.node().instruct(instruction.of(member, node)),
-                                    "a peer did not follow an instruction");
+                        boolean isSeparated = cutOff().contains(number) != cutOff().contains(member.number());
+                        if (isSeparated && banned.add(node)) {
+                            instructions.add(peer.node()
+                                    .instruct(new Instruction.Ban(node.hex(), "split", Ban.LASTS_MILLIS_MAX)));
+                        } else if (!isSeparated && banned.remove(node)) {
+                            instructions.add(peer.node().instruct(new Instruction.Unban(node.hex())));
                         }
                     }));
         }
+        Await.result(Future.join(instructions), "a peer did not follow an instruction");
     }
 
     // ------------------------------------------------------------------ state
@@ -199,7 +198,7 @@ final class PeerNetwork extends LiveNetwork {
     void read() {
         for (Member member : members()) {
             member.peer()
-                    .ifPresent(peer -> peer.node().ask(this::report).onSuccess(report -> {
+                    .ifPresent(peer -> ask(peer, this::report).onSuccess(report -> {
                         if (member.peer().filter(peer::equals).isPresent()) {
                             reports.put(member.number(), report);
                             member.setConnected(!report.links().isEmpty());
@@ -211,7 +210,55 @@ final class PeerNetwork extends LiveNetwork {
     private Report report(PeerView view) {
         return new Report(
                 chain().read(view),
-                view.links().stream().map(PeerView.Link::node).toList());
+                view.links().stream().map(PeerView.Link::node).toList(),
+                view.ownValidator().share(),
+                view.turnout(0).validators());
+    }
+
+    @Override
+    void describe(JsonObject state) {
+        List<Report> group = heaviestGroup();
+        state.put(
+                        "validators",
+                        reports.values().stream()
+                                .mapToInt(Report::validators)
+                                .max()
+                                .orElse(0))
+                .put(
+                        "linkedValidators",
+                        group.stream().filter(report -> report.share() > 0).count())
+                .put("hasQuorum", share(group) > TWO_THIRDS)
+                .put("lying", tracker.isLying())
+                .put(
+                        "misled",
+                        new JsonArray(tracker.misled().stream()
+                                .map(numbers::get)
+                                .filter(Objects::nonNull)
+                                .sorted()
+                                .toList()));
+    }
+
+    private static double share(List<Report> group) {
+        return group.stream().mapToDouble(Report::share).sum();
+    }
+
+    /** Of the groups of running members that reach each other, the one with the most stake. */
+    private List<Report> heaviestGroup() {
+        Map<Integer, Report> left = new HashMap<>(reports);
+        List<Report> heaviest = List.of();
+        while (!left.isEmpty()) {
+            List<Report> group = new ArrayList<>();
+            group.add(left.remove(left.keySet().iterator().next()));
+            for (int next = 0; next < group.size(); next++) {
+                group.get(next).links().stream()
+                        .map(this::number)
+                        .map(left::remove)
+                        .filter(Objects::nonNull)
+                        .forEach(group::add);
+            }
+            heaviest = share(group) > share(heaviest) ? group : heaviest;
+        }
+        return heaviest;
     }
 
     @Override
@@ -241,7 +288,7 @@ final class PeerNetwork extends LiveNetwork {
 
     @Override
     Optional<Boolean> hasServer() {
-        return hasTracker() ? Optional.of(tracker != null) : Optional.empty();
+        return hasTracker() ? Optional.of(tracker.isRunning()) : Optional.empty();
     }
 
     /** Without the tracker, which other machines cannot reach. */
@@ -251,7 +298,7 @@ final class PeerNetwork extends LiveNetwork {
                 .map(capsule -> new Capsule(capsule.network(), List.of(), capsule.doors(), capsule.vouched()).text());
     }
 
-    /** An invitation from a random connected member; empty if none is running. */
+    /** An invitation from a random connected member, on the near side of a split; empty if none is running. */
     private Optional<Capsule> capsule() {
         List<Member> running =
                 new ArrayList<>(members().stream().filter(Member::isAlive).toList());
@@ -259,6 +306,7 @@ final class PeerNetwork extends LiveNetwork {
             running.removeIf(member -> member.state() != Member.State.CONNECTED);
         }
         Collections.shuffle(running);
+        running.sort(Comparator.comparing(member -> cutOff().contains(member.number())));
         Optional<ApiClient> host =
                 running.stream().flatMap(member -> api(member).stream()).findFirst();
         if (host.isEmpty()) {

@@ -1,6 +1,7 @@
 package org.kindling.cli.show;
 
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +20,6 @@ final class ServerNetwork extends LiveNetwork {
     private @Nullable volatile RunningPeer server;
     private @Nullable volatile ApiClient api;
     private volatile Optional<ChainWatch.Tip> tip = Optional.empty();
-    private volatile Set<Integer> cutOff = Set.of();
 
     ServerNetwork(NetworkPlan plan) {
         super(plan);
@@ -65,14 +65,20 @@ final class ServerNetwork extends LiveNetwork {
         members().stream().filter(member -> numbers.contains(member.number())).forEach(Member::killed);
     }
 
+    /** Members that are cut off have no {@link #api}. */
     @Override
-    void split(Set<Integer> side) {
-        cutOff = Set.copyOf(side);
+    void updateLinks() {}
+
+    @Override
+    void lieTo(List<Integer> newcomers) {
+        addNewcomers(newcomers);
     }
 
     @Override
+    void describe(JsonObject state) {}
+
+    @Override
     void restore() {
-        cutOff = Set.of();
         if (server == null) {
             startServer();
         }
@@ -86,16 +92,16 @@ final class ServerNetwork extends LiveNetwork {
             members().forEach(member -> member.setConnected(false));
             return;
         }
-        running.node().ask(chain()::read).onSuccess(read -> {
+        ask(running, chain()::read).onSuccess(read -> {
             tip = Optional.of(read);
-            members().forEach(member -> member.setConnected(!cutOff.contains(member.number())));
+            members().forEach(member -> member.setConnected(!cutOff().contains(member.number())));
         });
     }
 
     /** The API of the server also while it is killed, so that each payment really fails; empty for members cut off. */
     @Override
     Optional<ApiClient> api(Member member) {
-        return cutOff.contains(member.number()) ? Optional.empty() : Optional.ofNullable(api);
+        return cutOff().contains(member.number()) ? Optional.empty() : Optional.ofNullable(api);
     }
 
     @Override

@@ -23,7 +23,7 @@ final class Show implements AutoCloseable {
     private static final long TICK_MILLIS = 250;
 
     private static final int TICKS_A_FRAME = 2;
-    /** Ticks between two updates of a network of another command while no page is open. */
+    /** Ticks between two updates of a network of another command while no page is open and no payment is timed. */
     private static final int TICKS_UNWATCHED = 20;
 
     private final Supplier<ShowRun> runs;
@@ -69,7 +69,10 @@ final class Show implements AutoCloseable {
 
     private void tick() {
         ticks++;
-        if (!run.isRepeatable() && !isWatched.getAsBoolean() && ticks % TICKS_UNWATCHED != 0) {
+        if (!run.isRepeatable()
+                && !isWatched.getAsBoolean()
+                && !run.hasYoungPayments()
+                && ticks % TICKS_UNWATCHED != 0) {
             return;
         }
         try {
@@ -82,9 +85,13 @@ final class Show implements AutoCloseable {
         }
     }
 
+    boolean offers(ShowAction action) {
+        return run.isRepeatable() || !action.needsOwnNetworks();
+    }
+
     /** Queues an action; false while the networks start. */
     boolean perform(ShowAction action) {
-        if (!run.isStarted() || action == ShowAction.RESTART && !run.isRepeatable()) {
+        if (!run.isStarted() || !offers(action)) {
             return false;
         }
         actions.execute(() -> {

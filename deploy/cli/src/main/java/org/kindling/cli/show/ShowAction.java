@@ -16,10 +16,22 @@ enum ShowAction {
     KILL_MEMBERS,
     /** Cuts all links between one half of the members and the other, and between that half and the server. */
     SPLIT,
-    /** Restarts all that was killed, and ends the split. */
+    /** Splits the networks unless they are split, and pays the same money to one member on each side. */
+    DOUBLE_SPEND,
+    /**
+     * The tracker names only peers that do not exist, and new members come in the usual way of each network: to the
+     * server, with an invitation, to the tracker.
+     */
+    LYING_TRACKER,
+    /** Restarts all that was killed, ends the split, and makes the tracker honest. */
     RESTORE,
     /** Starts new networks. */
     RESTART;
+
+    /** Whether it is only for networks that the page has started: it uses their accounts or replaces a part of them. */
+    boolean needsOwnNetworks() {
+        return this == DOUBLE_SPEND || this == LYING_TRACKER || this == RESTART;
+    }
 
     /** Its name in the path of a request. */
     String slug() {

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
         description = {
             "Compare client-server, pure P2P and hybrid networks under the same failures, on a live page.",
             "Starts the three networks on this machine. Members pay each other all the time; buttons on the page add"
-                    + " members, kill servers and peers, split the networks and restore them."
+                    + " members, kill servers and peers, split the networks, pay the same money twice,"
+                    + " make the tracker lie, and restore everything."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

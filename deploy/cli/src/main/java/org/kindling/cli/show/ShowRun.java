@@ -30,9 +30,9 @@ final class ShowRun implements AutoCloseable {
     private final Executor workers;
     private final JsonArray events = new JsonArray();
     private final Deque<JsonObject> frames = new ArrayDeque<>();
-    private long startNanos = System.nanoTime();
+    private volatile long startNanos = System.nanoTime();
     private long lastFrameNanos = startNanos;
-    private boolean isStarted;
+    private volatile boolean isStarted;
     private final int founders;
     private int members;
     private String notice = "";
@@ -47,6 +47,7 @@ final class ShowRun implements AutoCloseable {
     /** Networks that are not started yet, in which members pay each other all the time. */
     static ShowRun of(List<NetworkPlan> plans, Executor workers) {
         ShowRun run = new ShowRun(plans.stream().map(LiveNetwork::of).toList(), workers);
+        run.networks.forEach(network -> network.follow(run::second));
         run.networks.forEach(network -> run.loads.add(new PaymentSubmitter(network, workers)));
         return run;
     }
@@ -55,7 +56,8 @@ final class ShowRun implements AutoCloseable {
     static ShowRun over(RunningNetwork running, Executor workers) {
         PeerNetwork network = new PeerNetwork(running.plan());
         ShowRun run = new ShowRun(List.of(network), workers);
-        network.adopt(running.peers(), running.tracker().orElse(null), running.trackerPort(), run::second);
+        network.follow(run::second);
+        network.adopt(running.peers(), running.tracker(), running.trackerPort());
         run.isStarted = true;
         return run;
     }
@@ -92,35 +94,49 @@ final class ShowRun implements AutoCloseable {
         return isStarted;
     }
 
-    private synchronized int second() {
-        return (int) ((System.nanoTime() - startNanos) / 1_000_000_000L);
+    /** Also called on the threads of the peers, so it takes no lock. */
+    private double second() {
+        return isStarted ? (System.nanoTime() - startNanos) / 1e9 : 0;
+    }
+
+    /** Whether a payment can still become final in time. */
+    boolean hasYoungPayments() {
+        return networks.stream().anyMatch(network -> network.payments().hasYoung(second()));
     }
 
     /** Does the same to all networks at the same time; returns when it is done. */
     void perform(ShowAction action) {
-        boolean isAdding = action == ShowAction.NEWCOMERS || action == ShowAction.INVITE;
+        if (action == ShowAction.DOUBLE_SPEND && networks.get(0).cutOff().isEmpty()) {
+            perform(ShowAction.SPLIT);
+        }
+        boolean isAdding =
+                action == ShowAction.NEWCOMERS || action == ShowAction.INVITE || action == ShowAction.LYING_TRACKER;
         if (isAdding && members + NEWCOMERS > MEMBERS_MAX) {
             say("a network has at most " + MEMBERS_MAX + " members here; restart to begin anew");
             return;
         }
         say("");
+        int running = living().size();
         List<Integer> chosen = chosen(action);
-        JsonObject event = new JsonObject().put("action", action.slug()).put("members", chosen.size());
+        JsonObject event = new JsonObject()
+                .put("action", action.slug())
+                .put("members", chosen.size())
+                .put("running", running);
         synchronized (this) {
             events.add(event.put("seconds", (System.nanoTime() - startNanos) / 1e9));
         }
-        List<CompletableFuture<Void>> running = new ArrayList<>();
+        List<CompletableFuture<Void>> changes = new ArrayList<>();
         for (LiveNetwork network : networks) {
-            running.add(CompletableFuture.runAsync(() -> perform(action, network, chosen), workers));
+            changes.add(CompletableFuture.runAsync(() -> perform(action, network, chosen), workers));
         }
-        CompletableFuture.allOf(running.toArray(CompletableFuture[]::new)).join();
+        CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new)).join();
     }
 
     /** The numbers of the members concerned, the same in all networks. */
     private List<Integer> chosen(ShowAction action) {
         List<Integer> all = new ArrayList<>();
         switch (action) {
-            case NEWCOMERS, INVITE -> {
+            case NEWCOMERS, INVITE, LYING_TRACKER -> {
                 IntStream.range(members, members + NEWCOMERS).forEach(all::add);
                 members += NEWCOMERS;
             }
@@ -132,11 +148,11 @@ final class ShowRun implements AutoCloseable {
                         .clear();
             }
             case SPLIT -> {
-                all.addAll(living());
-                Collections.shuffle(all);
-                all.subList(0, (all.size() + 1) / 2).clear();
+                // Every other member: then each side has half of the validators, and of the last few payments.
+                List<Integer> living = living();
+                IntStream.range(0, living.size() / 2).forEach(pair -> all.add(living.get(2 * pair + 1)));
             }
-            case KILL_SERVERS, RESTORE, RESTART -> {}
+            case KILL_SERVERS, DOUBLE_SPEND, RESTORE, RESTART -> {}
         }
         return all;
     }
@@ -168,7 +184,12 @@ final class ShowRun implements AutoCloseable {
                 case INVITE -> network.invite(chosen);
                 case KILL_MEMBERS -> network.killMembers(numbers);
                 case SPLIT -> network.split(numbers);
-                case RESTORE -> network.restore();
+                case DOUBLE_SPEND -> loads.get(networks.indexOf(network)).spendTwice();
+                case LYING_TRACKER -> network.lieTo(chosen);
+                case RESTORE -> {
+                    network.restore();
+                    network.split(Set.of());
+                }
                 case RESTART -> {}
             }
         } catch (StartFailed e) {
@@ -180,7 +201,7 @@ final class ShowRun implements AutoCloseable {
     void tick() {
         networks.forEach(LiveNetwork::read);
         if (isStarted()) {
-            int second = second();
+            double second = second();
             loads.forEach(load -> load.payOnce(second));
         }
     }

@@ -143,6 +143,9 @@ final class ShowServer {
                     .answer(context);
         } else if (show.perform(action.get())) {
             answer(context, 202, "{}");
+        } else if (!show.offers(action.get())) {
+            new Problem(409, "not-offered", "Not offered", "only the networks of 'kindling show' have this action")
+                    .answer(context);
         } else {
             new Problem(409, "starting", "Not ready", "the networks are starting; try again in a moment")
                     .answer(context);

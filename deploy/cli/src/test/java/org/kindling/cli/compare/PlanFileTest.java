@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FailurePlan.Incident;
 import org.kindling.peer.lab.compare.FailurePlan.Kind;
@@ -26,7 +30,7 @@ final class PlanFileTest {
 
     @Test
     void everyIncludedPlanCanBeRead() {
-        assertThat(PlanFile.INCLUDED).hasSize(12).allSatisfy(name -> {
+        assertThat(PlanFile.INCLUDED).hasSize(14).allSatisfy(name -> {
             FailurePlan plan = PlanFile.read(name);
             assertThat(plan.name()).isEqualTo(name);
             assertThat(plan.title()).isNotEqualTo(name);
@@ -66,6 +70,13 @@ final class PlanFileTest {
             seconds: 60 NL events: NL - {at: 5}           | line 3: write an event like
             seconds: 60 NL events: [                      | line 2
             seconds: 60 NL events: [{at: 9, kill: 5%}, {at: 3, kill: 5%}] | not in the order of their times
+            seconds: 3 NL events: NL - {at: 30, kill: servers} | line 3: the event at 30 s never happens, because the plan ends at 3 s
+            events: NL - {at: 3, split: 50%} NL seconds: 3     | line 2: the event at 3 s never happens
+            seconds: 60 NL events: [] NL Events: []            | line 3: 'events' is given twice
+            seconds: 60 NL events: [{at: 1, spend: once}]      | only 'twice' is possible
+            seconds: 60 NL events: [{at: 1, kill: servers}, {at: 2, lie: tracker}] | at 2 s cannot happen, because the servers are killed
+            seconds: 60 NL events: [{at: 1, kill: 100%}, {at: 2, invited: 1}]      | at 2 s cannot happen, because all members are killed
+            seconds: 60 NL title: a\007b                       | line 2: remove the control character U+0007
             """)
     void anErrorNamesTheLineAndWhatToWrite(String text, String message) {
         assertThatThrownBy(() -> read(text.replace(" NL ", "\n")))
@@ -76,5 +87,61 @@ final class PlanFileTest {
     @Test
     void anUnknownNameIsAnsweredWithTheIncludedPlans() {
         assertThatThrownBy(() -> PlanFile.read("server-killed")).hasMessageContaining("servers-killed");
+    }
+
+    @Test
+    void whatWasRestoredCanFailAgain() throws IOException {
+        FailurePlan plan = read("""
+                seconds: 9
+                events: [{at: 1, kill: servers}, {at: 2, restore: all}, {at: 3, lie: tracker}, {at: 9, restore: all}]
+                """);
+
+        assertThat(plan.incidents()).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
+    void encodingCaseAndTrailingBlanksMakeNoDifference(String charset) throws IOException {
+        String text = "title: Пауза\nseconds: 60\nevents:\n  - {at: 5, spend: twice}\n  - {at: 9, kill: servers}\n";
+        Path file = folder.resolve("mine.YAML");
+        Files.writeString(
+                file,
+                text.toUpperCase(Locale.ROOT).replace("ПАУЗА", "Пауза").replace("\n", " \t\r\n"),
+                Charset.forName(charset));
+
+        assertThat(PlanFile.read(file.toString())).isEqualTo(read(text));
+    }
+
+    @Test
+    void aTitleKeepsEveryScriptAndLosesItsControlCharacters() throws IOException {
+        String words = "می\u200Cخواهم 👩\u200D🏫 &<>%_";
+
+        assertThat(read("seconds: 1\ntitle: \"" + words + "\\e[2J\\nend\"").title())
+                .startsWith(words)
+                .endsWith(" end")
+                .doesNotContain("\u001b");
+    }
+
+    /** The YAML parser reads in pieces, and a piece may end in the middle of a character. */
+    @Test
+    void anEmojiCanBeAtAnyPosition() throws IOException {
+        for (String shift : List.of("", "x")) {
+            String title = shift + "🏫".repeat(1_500);
+
+            assertThat(read("seconds: 1\ntitle: " + title).title()).isEqualTo(title);
+        }
+    }
+
+    @Test
+    void aHugeFileIsRefused() {
+        assertThatThrownBy(() -> read("#".repeat(300_000))).hasMessageContaining("longer than 256 KiB");
+    }
+
+    @Test
+    void aShareThatIsNoMemberIsNamed() throws IOException {
+        FailurePlan plan = read("seconds: 9\nevents: [{at: 1, kill: 10%}]");
+
+        assertThat(PlanFile.warnings(plan, 4)).singleElement().asString().contains("10 % of 4 members is none");
+        assertThat(PlanFile.warnings(plan, 20)).isEmpty();
     }
 }

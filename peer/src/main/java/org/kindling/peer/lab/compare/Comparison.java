@@ -3,6 +3,7 @@ package org.kindling.peer.lab.compare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.Fault;
 
 /**
  * Runs a failure plan for several designs and seeds, as many runs at a time as there are cores. The results do not
@@ -21,6 +23,12 @@ import org.kindling.protocol.Check;
 public final class Comparison {
     /** As in networks of {@code kindling up}. */
     public static final long SLOT_MILLIS = 2_000;
+
+    /** Members pay for this long before a plan begins, so that every plan has a calm time for measuring traffic. */
+    public static final int LEAD_SECONDS = 10;
+
+    /** The reasons with which an overloaded peer refuses a payment. */
+    public static final Set<Fault> BUSY = Set.of(Fault.TOO_FAST, Fault.TOO_MANY_UNSETTLED);
 
     private static final long POLL_MILLIS = 200;
     private static final double PROGRESS_STEP = 0.05;

@@ -2,15 +2,19 @@ package org.kindling.peer.lab.compare;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Seed;
+import org.kindling.peer.boundary.TrackerFact;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabTracker;
@@ -24,6 +28,7 @@ import org.kindling.peer.lab.scenario.setup.Participants;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Door;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -41,6 +46,9 @@ final class ComparisonRun {
     private static final String TRACKER = "http://tracker.lab";
     private static final int VALIDATORS_MAX = 20;
     private static final int DOORS = 4;
+    /** This member makes no other payments in a plan with a double spend. */
+    private static final int DOUBLE_SPENDER = 0;
+
     private static final Duration START_TIME = Duration.ofSeconds(30);
     /** After the end of the plan, so that the last payments can become final. */
     private static final Duration TAIL = Duration.ofSeconds(15);
@@ -61,6 +69,11 @@ final class ComparisonRun {
     private final SplittableRandom victims;
     private final ChainWatch chain = new ChainWatch();
     private final PaymentTimes payments = new PaymentTimes();
+    private final FinalityGaps gaps = new FinalityGaps();
+    private final DoubleSpends doubleSpends;
+    private final Set<Integer> misled = new HashSet<>();
+    private final Set<Integer> suspecting = new HashSet<>();
+    private final Set<Long> conflicts = new HashSet<>();
     private final Newcomers newcomers;
     private final Traffic traffic = new Traffic();
     private final Map<Long, Hash> finalBlocks = new LinkedHashMap<>();
@@ -72,8 +85,7 @@ final class ComparisonRun {
 
     private int cutOffFrom = Integer.MAX_VALUE;
     private int nextMember;
-    private int conflicts;
-    private Duration start = Duration.ZERO;
+    private long serverRequests;
 
     /** Simulated seconds of one run. */
     static long seconds(FailurePlan plan) {
@@ -95,6 +107,7 @@ final class ComparisonRun {
         this.tracker = simulation.addTracker(TRACKER);
         this.payers = simulation.random().stream("payers");
         this.victims = simulation.random().stream("victims");
+        this.doubleSpends = new DoubleSpends(spec, participants.owners().get(DOUBLE_SPENDER));
         this.newcomers = new Newcomers();
         simulation.addListener(traffic);
     }
@@ -103,29 +116,26 @@ final class ComparisonRun {
     RunResult run(Runnable secondPassed) {
         simulation.every(Duration.ofSeconds(1), secondPassed);
         startMembers();
-        simulation.run(START_TIME);
-        start = simulation.elapsed();
-        traffic.isCounting = true;
-        long requests = requestsToServers();
-        long datagrams = simulation.hashTable().messages();
-        long datagramBytes = simulation.hashTable().bytes();
-        plan.incidents()
-                .forEach(incident -> simulation.after(Duration.ofSeconds(incident.atSecond()), () -> happen(incident)));
-        Duration end = start.plusSeconds(plan.seconds());
+        simulation.run(START_TIME.minusSeconds(Comparison.LEAD_SECONDS));
+        traffic.begin();
+        int calmSeconds = Comparison.LEAD_SECONDS + plan.calmSeconds();
+        simulation.after(Duration.ofSeconds(calmSeconds), traffic::end);
         simulation.every(PAYMENT_INTERVAL, () -> {
-            if (simulation.elapsed().compareTo(end) < 0) {
+            if (second() < plan.seconds()) {
                 payOnce();
             }
         });
         simulation.every(POLL, this::observe);
+        simulation.run(Duration.ofSeconds(Comparison.LEAD_SECONDS));
+        long requests = requestsToServers();
+        plan.incidents()
+                .forEach(incident -> simulation.after(Duration.ofSeconds(incident.atSecond()), () -> happen(incident)));
         simulation.run(Duration.ofSeconds(plan.seconds()));
-        traffic.isCounting = false;
         requests = requestsToServers() - requests;
-        traffic.messages += simulation.hashTable().messages() - datagrams;
-        traffic.bytes += simulation.hashTable().bytes() - datagramBytes;
+        double longestGapSeconds = gaps.longestSeconds(second());
         simulation.run(TAIL);
         List<int[]> seconds = payments.bySecond(plan.seconds());
-        double memberSeconds = (double) members * plan.seconds();
+        double memberSeconds = (double) members * calmSeconds;
         return new RunResult(
                 design,
                 simulation.seed(),
@@ -136,10 +146,15 @@ final class ComparisonRun {
                 newcomers.count(true),
                 newcomers.joined(true),
                 newcomers.medianSeconds(),
-                conflicts,
+                conflicts.size(),
                 traffic.messages / memberSeconds,
                 traffic.bytes / memberSeconds,
-                requests);
+                requests,
+                serverRequests,
+                payments.refusedAsBusy(),
+                payments.finality(plan.seconds(), second(), longestGapSeconds),
+                doubleSpends.counts(),
+                new RunResult.Lies(misled.size(), suspecting.size()));
     }
 
     private long requestsToServers() {
@@ -147,7 +162,7 @@ final class ComparisonRun {
     }
 
     private double second() {
-        return simulation.elapsed().minus(start).toMillis() / 1_000.0;
+        return simulation.elapsed().minus(START_TIME).toMillis() / 1_000.0;
     }
 
     // ------------------------------------------------------------------ members
@@ -215,6 +230,8 @@ final class ComparisonRun {
             case KILL_SERVERS -> killServers();
             case KILL_MEMBERS -> killMembers(incident.amount());
             case SPLIT -> split(incident.amount());
+            case DOUBLE_SPEND -> spendTwice();
+            case LYING_TRACKER -> tracker.setBehaviour(LabTracker.Behaviour.FORGING);
             case RESTORE -> restore();
         }
     }
@@ -295,16 +312,17 @@ final class ComparisonRun {
     private void payOnce() {
         List<Integer> ready = running();
         ready.removeIf(member -> member >= members || unanswered.containsValue(member));
+        if (plan.has(FailurePlan.Kind.DOUBLE_SPEND)) {
+            ready.removeIf(member -> member == DOUBLE_SPENDER);
+        }
         if (ready.isEmpty()) {
             return;
         }
         int payer = ready.get(payers.nextInt(ready.size()));
         int payee = payers.nextInt(members);
         KeyPair key = participants.owners().get(payer);
-        LabPeer peer =
-                design == Design.CLIENT_SERVER ? server() : simulation.peers().get(payer);
-        Optional<PeerView> view = peer.view();
-        if (view.isEmpty() || (design == Design.CLIENT_SERVER && !reachesServer(payer))) {
+        Optional<PeerView> view = viewOf(payer);
+        if (view.isEmpty()) {
             payments.failed(second());
             return;
         }
@@ -320,10 +338,43 @@ final class ComparisonRun {
                 .sign(key);
         payments.submitted(payment.id(), second());
         unanswered.put(payment.id(), payer);
+        submit(payer, payment);
+    }
+
+    /** The ledger that this member uses; empty if the member does not reach it. */
+    private Optional<PeerView> viewOf(int member) {
+        if (design == Design.CLIENT_SERVER) {
+            return reachesServer(member) ? server().view() : Optional.empty();
+        }
+        return simulation.peers().get(member).view();
+    }
+
+    private void submit(int member, Transaction payment) {
         if (design == Design.CLIENT_SERVER) {
             traffic.request(payment);
+            serverRequests += second() >= 0 ? 1 : 0;
         }
-        simulation.submit(peer, payment);
+        simulation.submit(
+                design == Design.CLIENT_SERVER ? server() : simulation.peers().get(member), payment);
+    }
+
+    /** Each payee hands its payment to the ledger that it uses. */
+    private void spendTwice() {
+        List<Integer> running = running();
+        running.removeIf(member -> member >= members);
+        List<Integer> payees = running.isEmpty() ? List.of() : List.of(running.get(0), running.get(running.size() - 1));
+        long nonce = payees.stream()
+                .flatMap(payee -> viewOf(payee).stream())
+                .mapToLong(view -> view.nextNonce(doubleSpends.payer()))
+                .max()
+                .orElse(0);
+        List<Transaction> two = doubleSpends.attempt(
+                nonce, participants.owners().get(1), participants.owners().get(2));
+        for (int i = 0; i < payees.size(); i++) {
+            if (viewOf(payees.get(i)).isPresent()) {
+                submit(payees.get(i), two.get(i));
+            }
+        }
     }
 
     private void observe() {
@@ -334,9 +385,14 @@ final class ComparisonRun {
             PeerView.Finality finality = view.finality();
             Hash block = finality.last().block();
             Hash other = finalBlocks.putIfAbsent(finality.lastHeight().value(), block);
-            conflicts += other != null && !other.equals(block) ? 1 : 0;
+            if (other != null && !other.equals(block)) {
+                conflicts.add(finality.lastHeight().value());
+            }
+            gaps.reached(finality.lastHeight().value(), second());
         }
-        payments.update(chain.update(tips), second());
+        ChainWatch.Progress progress = chain.update(tips);
+        payments.update(progress, second());
+        doubleSpends.update(progress);
         newcomers.observe();
     }
 
@@ -390,12 +446,11 @@ final class ComparisonRun {
         }
 
         double medianSeconds() {
-            List<Double> sorted = joinedAfter.values().stream().sorted().toList();
-            return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
+            return RunResult.median(joinedAfter.values());
         }
     }
 
-    /** Counts what all members receive, and notes accepted payments. */
+    /** Counts what all members receive, and notes the answers to payments and those of the tracker. */
     private final class Traffic implements StepListener {
         /** Estimated size of the headers of a request and its answer, and of the answer itself. */
         private static final int HTTP_BYTES = 700;
@@ -404,13 +459,33 @@ final class ComparisonRun {
         private long messages;
         private long bytes;
 
+        void begin() {
+            isCounting = true;
+            messages = -simulation.hashTable().messages();
+            bytes = -simulation.hashTable().bytes();
+        }
+
+        void end() {
+            isCounting = false;
+            messages += simulation.hashTable().messages();
+            bytes += simulation.hashTable().bytes();
+        }
+
         @Override
         public void stepped(ObservedStep observedStep) {
             if (isCounting && observedStep.event() instanceof Event.Heard heard) {
                 messages++;
                 bytes += heard.sizeBytes();
             }
+            if (observedStep.event() instanceof Event.TrackerAnswered answered && namesFalsePeers(answered)) {
+                misled.add(observedStep.peer().index());
+            }
             StepListener.super.stepped(observedStep);
+        }
+
+        private boolean namesFalsePeers(Event.TrackerAnswered answered) {
+            Set<NodeId> real = simulation.peers().stream().map(LabPeer::node).collect(Collectors.toSet());
+            return answered.reply().records().stream().anyMatch(record -> !real.contains(record.nodeId()));
         }
 
         @Override
@@ -419,13 +494,23 @@ final class ComparisonRun {
                 unanswered.remove(settled.transaction());
                 if (settled.verdict().isAccepted()) {
                     payments.accepted(settled.transaction());
+                    doubleSpends.accepted(settled.transaction());
+                } else if (settled.verdict()
+                        .refusal()
+                        .filter(Comparison.BUSY::contains)
+                        .isPresent()) {
+                    payments.refusedAsBusy(settled.transaction());
                 }
+            } else if (fact instanceof TrackerFact.Suspected) {
+                suspecting.add(observedStep.peer().index());
             }
         }
 
         void request(Transaction payment) {
-            messages += 2;
-            bytes += payment.sizeBytes() + HTTP_BYTES;
+            if (isCounting) {
+                messages += 2;
+                bytes += payment.sizeBytes() + HTTP_BYTES;
+            }
         }
     }
 }

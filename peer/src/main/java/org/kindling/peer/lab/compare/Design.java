@@ -4,21 +4,35 @@ import java.util.Locale;
 
 /** How the members of a simulated network reach the ledger and find each other. */
 public enum Design {
-    /** All members use the ledger of one server. */
-    CLIENT_SERVER("Client-server"),
-    /** Each member runs a peer, which dials only peers that the tracker has named in its latest answer. */
-    TRACKER_ONLY("Tracker only"),
-    /** Each member runs a peer without any tracker; a new one needs an invitation. */
-    PURE("Pure P2P"),
-    /** Each member runs a peer; a distributed hash table (Kademlia, BEP 5) introduces new ones. */
-    STRUCTURED("Structured P2P"),
-    /** Each member runs a peer; a tracker introduces new ones. */
-    HYBRID("Hybrid");
+    CLIENT_SERVER(
+            "Client-server",
+            "One server has the only ledger. Members run no peer and send it their payments. It makes"
+                    + " blocks as often as the peers do, so it is no faster here."),
+    TRACKER_ONLY(
+            "Tracker only",
+            "Each member runs a peer with the whole ledger, which dials only peers that the tracker has named in its"
+                    + " latest answer."),
+    PURE(
+            "Pure P2P",
+            "Each member runs a peer with the whole ledger. Peers remember and exchange addresses; a new member needs"
+                    + " an invitation."),
+    STRUCTURED(
+            "Structured P2P",
+            "As pure P2P, and peers also find each other in a distributed hash table (Kademlia, BEP 5), which they"
+                    + " enter through one public node. That node stops with the servers."),
+    HYBRID("Hybrid", "As pure P2P, and a tracker also introduces new members. This is how Kindling works.");
 
     private final String title;
+    private final String definition;
 
-    Design(String title) {
+    Design(String title, String definition) {
         this.title = title;
+        this.definition = definition;
+    }
+
+    /** For readers of a report. */
+    public String definition() {
+        return definition;
     }
 
     public String title() {

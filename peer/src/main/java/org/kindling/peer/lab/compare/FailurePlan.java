@@ -1,5 +1,6 @@
 package org.kindling.peer.lab.compare;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.kindling.protocol.Check;
 
@@ -25,7 +26,13 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
         KILL_MEMBERS,
         /** This share of the members is cut off from all others, the server and the tracker. */
         SPLIT,
-        /** Everything that was stopped starts again from its own disk, and a split ends. */
+        /**
+         * One account pays the same money to two members: the first and the last one that run, which a split separates.
+         */
+        DOUBLE_SPEND,
+        /** From now on the tracker names only peers that do not exist. */
+        LYING_TRACKER,
+        /** Everything that was stopped starts again from its own disk, a split ends, and the tracker is honest. */
         RESTORE
     }
 
@@ -35,9 +42,52 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
      */
     public record Incident(int atSecond, Kind kind, double amount) {}
 
+    /**
+     * An incident in a network of a known size.
+     *
+     * @param members how many it adds, kills or cuts off
+     * @param among the running members before a kill; otherwise all members before the incident
+     */
+    public record Effect(Incident incident, int members, int among) {}
+
     public FailurePlan {
         Check.argument(
                 seconds >= 1 && seconds <= SECONDS_MAX, "a run lasts 1 to %s seconds, not %s", SECONDS_MAX, seconds);
         incidents = List.copyOf(incidents);
+    }
+
+    public boolean has(Kind kind) {
+        return incidents.stream().anyMatch(incident -> incident.kind() == kind);
+    }
+
+    /** Seconds until the first incident, or all of them. */
+    public int calmSeconds() {
+        return incidents.stream().mapToInt(Incident::atSecond).min().orElse(seconds);
+    }
+
+    /** How many members each incident concerns, in a network that starts with this many. */
+    public List<Effect> effects(int founders) {
+        List<Effect> effects = new ArrayList<>();
+        int all = founders;
+        int running = founders;
+        for (Incident incident : incidents) {
+            Effect effect = switch (incident.kind()) {
+                case NEWCOMERS, INVITED -> new Effect(incident, (int) incident.amount(), all);
+                case KILL_MEMBERS -> new Effect(incident, (int) Math.round(incident.amount() * running), running);
+                case SPLIT -> new Effect(incident, all - (int) Math.round((1 - incident.amount()) * all), all);
+                case KILL_SERVERS, DOUBLE_SPEND, LYING_TRACKER, RESTORE -> new Effect(incident, 0, all);
+            };
+            effects.add(effect);
+            switch (incident.kind()) {
+                case NEWCOMERS, INVITED -> {
+                    all += effect.members();
+                    running += effect.members();
+                }
+                case KILL_MEMBERS -> running -= effect.members();
+                case RESTORE -> running = all;
+                case KILL_SERVERS, SPLIT, DOUBLE_SPEND, LYING_TRACKER -> {}
+            }
+        }
+        return effects;
     }
 }

@@ -1,6 +1,8 @@
 package org.kindling.peer.lab.compare;
 
+import java.util.Collection;
 import java.util.List;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 
 /**
  * What happened in one run of one design.
@@ -13,9 +15,12 @@ import java.util.List;
  * @param invitedJoined of these, how many had the ledger within ten seconds
  * @param joinSeconds median time from the start of these new members until they had the ledger; 0 if there are none
  * @param conflicts heights at which different blocks were final
- * @param messagesPerMember received in a second, on average
- * @param bytesPerMember received in a second, on average
+ * @param messagesPerMember received in a second, on average, before the first incident: until then all designs have
+ *     the same members
+ * @param bytesPerMember in the same way
  * @param trackerRequests to the tracker or the entry node of the hash table, in all
+ * @param serverRequests payments that were sent to the server of a client-server network
+ * @param refusedAsBusy failed payments that an overloaded peer or server refused
  */
 public record RunResult(
         Design design,
@@ -30,7 +35,40 @@ public record RunResult(
         int conflicts,
         double messagesPerMember,
         double bytesPerMember,
-        long trackerRequests) {
+        long trackerRequests,
+        long serverRequests,
+        int refusedAsBusy,
+        Finality finality,
+        DoubleSpends.Counts doubleSpends,
+        Lies lies) {
+    /**
+     * How long finality took. A payment that is not final at the end counts with the time that it has waited.
+     *
+     * @param longestGapSeconds longest time in which no block became final anywhere
+     * @param medianWaitSeconds from the submission of an accepted payment until it was final
+     * @param waitSeconds the longest such wait, by the second of the submission
+     * @param unfinished accepted payments that were not final at the end
+     */
+    public record Finality(
+            double longestGapSeconds, double medianWaitSeconds, List<Double> waitSeconds, int unfinished) {
+        public double longestWaitSeconds() {
+            return waitSeconds.stream().mapToDouble(wait -> wait).max().orElse(0);
+        }
+    }
+
+    /**
+     * What a lying tracker achieved.
+     *
+     * @param misled members that received peers which do not exist
+     * @param suspecting members whose peer reported the tracker as false
+     */
+    public record Lies(int misled, int suspecting) {}
+
+    /** The median; 0 if there are no values. */
+    public static double median(Collection<Double> values) {
+        return values.isEmpty() ? 0 : new Distribution(List.copyOf(values)).median();
+    }
+
     /** What became of a payment. */
     public enum Outcome {
         /** Final within ten seconds. */

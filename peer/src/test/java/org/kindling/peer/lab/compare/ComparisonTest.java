@@ -80,4 +80,54 @@ final class ComparisonTest {
 
         assertThat(again).usingRecursiveComparison().isEqualTo(one);
     }
+
+    @Test
+    void inASplitPeersAcceptADoubleSpendAndFinaliseNothingWhileTheServerDoesTheOpposite() {
+        Incident[] incidents = {
+            new Incident(2, Kind.SPLIT, 0.5), new Incident(6, Kind.DOUBLE_SPEND, 0), new Incident(20, Kind.RESTORE, 0)
+        };
+
+        RunResult server = run(Design.CLIENT_SERVER, incidents);
+        RunResult peers = run(Design.HYBRID, incidents);
+
+        assertThat(server.doubleSpends()).isEqualTo(new DoubleSpends.Counts(1, 0, 0));
+        assertThat(server.payments(Outcome.FAILED)).isPositive();
+        assertThat(server.finality().longestGapSeconds()).isLessThan(5);
+        assertThat(peers.doubleSpends()).isEqualTo(new DoubleSpends.Counts(1, 1, 1));
+        assertThat(peers.payments(Outcome.FAILED)).isZero();
+        assertThat(peers.finality().longestGapSeconds()).isGreaterThan(15);
+        assertThat(peers.finality().waitSeconds().get(4)).isGreaterThan(15);
+    }
+
+    @Test
+    void aServerThatGetsBothPaymentsOfADoubleSpendRefusesOne() {
+        RunResult server = run(Design.CLIENT_SERVER, new Incident(5, Kind.DOUBLE_SPEND, 0));
+
+        assertThat(server.doubleSpends()).isEqualTo(new DoubleSpends.Counts(1, 0, 0));
+    }
+
+    @Test
+    void aLyingTrackerKeepsOutOnlyMembersThatDependOnIt() {
+        Incident[] incidents = {
+            new Incident(1, Kind.LYING_TRACKER, 0), new Incident(2, Kind.NEWCOMERS, 2), new Incident(3, Kind.INVITED, 1)
+        };
+
+        RunResult hybrid = run(Design.HYBRID, incidents);
+        RunResult structured = run(Design.STRUCTURED, incidents);
+
+        assertThat(hybrid.newcomersJoined()).isZero();
+        assertThat(hybrid.invitedJoined()).isOne();
+        assertThat(hybrid.lies().misled()).isGreaterThanOrEqualTo(2);
+        assertThat(hybrid.lies().suspecting()).isPositive();
+        assertThat(structured.newcomersJoined()).isEqualTo(2);
+        assertThat(structured.lies()).isEqualTo(new RunResult.Lies(0, 0));
+    }
+
+    @Test
+    void trafficDoesNotDependOnHowManyNewMembersADesignAdmits() {
+        RunResult one = run(Design.HYBRID, new Incident(20, Kind.NEWCOMERS, 1));
+        RunResult four = run(Design.HYBRID, new Incident(20, Kind.NEWCOMERS, 4));
+
+        assertThat(four.bytesPerMember()).isPositive().isEqualTo(one.bytesPerMember());
+    }
 }

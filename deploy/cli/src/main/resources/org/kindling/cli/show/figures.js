@@ -1,0 +1,248 @@
+  /* Figures, verdicts and sentences about the networks. They are computed from the frames alone. */
+
+  /**
+   * The state of a network in a frame.
+   * @typedef {Object} Network
+   * @property {'server'|'pure'|'hybrid'} kind
+   * @property {number[][]} members number, state, whether it has joined, and its branch, height and final height
+   * @property {number[]} cutOff the members on the far side of a split
+   * @property {number} promptSeconds a payment that is final within this time is final in time
+   * @property {number} [withoutFinality] seconds since a block became final; absent without validators
+   * @property {number} [longestWithoutFinality]
+   * @property {boolean} overloaded whether a peer has just fallen behind its events or refused a payment as busy
+   * @property {('not-accepted'|'accepted'|'final'|'undone')[][]} doubleSpends two payments for each attempt
+   * @property {number} suspecting members whose peer has reported the tracker as false
+   * @property {boolean} [server] whether the server or tracker runs
+   * @property {boolean} [lying]
+   * @property {number[]} [misled] members that have received false addresses
+   * @property {number} [validators]
+   * @property {number} [linkedValidators] in the linked group with the most stake
+   * @property {boolean} [hasQuorum] whether that group can make blocks final
+   */
+  /** @typedef {{action: string, seconds: number, members: number, running: number}} ShowEvent */
+  /** @typedef {{text: string, tone: 'good'|'accepting'|'bad'|''}} Verdict */
+  /** @typedef {{accepted: ?number, final: ?number}} Shares from 0 to 1; null if no payment shows it */
+
+  const NEARLY_ALL = .95, CLEAR_LEAD = .2, ADDING = ['newcomers', 'invite', 'lying-tracker'];
+
+  /**
+   * The payments of one second. Pending ones can still be final in time; late ones stay late when they become final.
+   * @param {number} index of the network
+   * @param {number} second
+   * @returns {{prompt: number, pending: number, late: number, failed: number, wait: number}} wait: the longest
+   *     time until final, in seconds
+   */
+  function outcomes(index, second) {
+    const [final, included, waiting, failed, prompt, wait] = payments[index].get(second) || [0, 0, 0, 0, 0, 0];
+    const network = networks[index], open = included + waiting, hasFinality = 'withoutFinality' in network;
+    const pending = !hasFinality || now - second - 1 <= network.promptSeconds ? open : 0;
+    const waited = hasFinality && open ? Math.max(wait, now - second - 1) : wait;
+    return {prompt, pending, late: final - prompt + open - pending, failed, wait: waited};
+  }
+
+  /**
+   * The shares of the recent payments that are accepted, and that are also final in time. The second one is
+   * estimated from the accepted payments whose outcome is known.
+   * @param {Network} network
+   * @param {number} index
+   * @returns {Shares}
+   */
+  function shares(network, index) {
+    const accepted = share(index), last = Math.floor(shownSeconds()) - 1;
+    if (accepted === null || !('withoutFinality' in network)) return {accepted, final: null};
+    if (accepted === 0 || isFinalityStalled(network)) return {accepted, final: 0};
+    let prompt = 0, known = 0;
+    for (let second = last - network.promptSeconds - 2; second <= last; second++) {
+      const one = outcomes(index, second);
+      prompt += one.prompt;
+      known += one.prompt + one.late;
+    }
+    return {accepted, final: known ? accepted * prompt / known : null};
+  }
+
+  /**
+   * @param {number} index of the network
+   * @returns {{second: number, wait: number}} the second whose payments have waited longest for finality
+   */
+  function longestWait(index) {
+    let longest = {second: 0, wait: 0};
+    for (const second of payments[index].keys()) {
+      const {wait} = outcomes(index, second);
+      if (wait > longest.wait) longest = {second, wait};
+    }
+    return longest;
+  }
+
+  /**
+   * @param {Network} network
+   * @returns {{attempts: number, twice: number, undone: number}} twice: attempts with both payments accepted
+   */
+  function doubleSpends(network) {
+    const all = network.doubleSpends;
+    return {
+      attempts: all.length,
+      twice: all.filter(two => !two.includes('not-accepted')).length,
+      undone: all.filter(two => two.includes('undone')).length
+    };
+  }
+
+  /** @returns {ShowEvent[]} the events until the time that is shown */
+  const pastEvents = () => events.filter(event => event.seconds <= shownSeconds());
+
+  /**
+   * @param {Network} network
+   * @param {ShowEvent} event that adds members
+   * @returns {number[][]} the members that it has added
+   */
+  function addedBy(network, event) {
+    const earlier = events.slice(0, events.indexOf(event)).filter(one => ADDING.includes(one.action));
+    const first = founders + earlier.reduce((sum, one) => sum + one.members, 0);
+    return network.members.filter(member => member[0] >= first && member[0] < first + event.members);
+  }
+
+  /**
+   * @param {Network} network
+   * @returns {Verdict} on the last double spend
+   */
+  function doubleSpendVerdict(network) {
+    const two = network.doubleSpends.at(-1) || [], accepted = two.filter(fate => fate !== 'not-accepted').length;
+    if (two.includes('undone')) return {text: 'Accepted both, undid one', tone: 'bad'};
+    if (accepted === 2) return {text: 'Accepted both payments', tone: 'bad'};
+    if (accepted === 1) return {text: 'Accepted only one payment', tone: 'good'};
+    return {text: two.length ? 'Accepted neither payment' : '', tone: ''};
+  }
+
+  /**
+   * @param {Network} network
+   * @param {ShowEvent} event that adds members
+   * @returns {Verdict}
+   */
+  function joinVerdict(network, event) {
+    const joined = addedBy(network, event).filter(member => member[2]).length, misled = (network.misled || []).length;
+    const isLiedTo = event.action === 'lying-tracker' && misled > 0;
+    return {
+      text: joined + ' of ' + event.members + ' joined' + (isLiedTo ? ', ' + misled + ' misled' : ''),
+      tone: joined === event.members && !isLiedTo ? 'good' : 'bad'
+    };
+  }
+
+  /**
+   * @param {Shares[]} all of every network
+   * @param {number} index
+   * @returns {Verdict} on the present payments
+   */
+  function paymentVerdict(all, index) {
+    const own = all[index];
+    const leads = name => own[name] !== null
+      && all.every(other => other[name] === null || other[name] < own[name] + CLEAR_LEAD)
+      && all.some(other => other[name] !== null && other[name] <= own[name] - CLEAR_LEAD);
+    if (own.accepted === 0) return {text: 'Accepts no payment', tone: 'bad'};
+    if (leads('accepted') && leads('final')) return {text: 'Payments go on', tone: 'good'};
+    if (leads('accepted')) return {text: 'Better at accepting', tone: 'accepting'};
+    if (leads('final')) return {text: 'Better at finality', tone: 'good'};
+    return own.final === 0 ? {text: 'Nothing is final in time', tone: 'bad'} : {text: '', tone: ''};
+  }
+
+  /**
+   * @param {Network[]} shown
+   * @returns {Verdict[]} for each network, on the last event; a double spend is decided only after the restore
+   */
+  function verdicts(shown) {
+    const past = pastEvents(), last = past.at(-1), cause = past.findLast(event => event.action !== 'restore');
+    if (cause?.action === 'double-spend') return shown.map(doubleSpendVerdict);
+    if (last && ADDING.includes(last.action)) return shown.map(network => joinVerdict(network, last));
+    const all = shown.map(shares);
+    return shown.map((network, index) => paymentVerdict(all, index));
+  }
+
+  /**
+   * Why a network fails payments or makes them late.
+   * @param {Network} network
+   * @param {Shares} recent
+   * @returns {string} the end of a sentence; empty if there is nothing to explain
+   */
+  function trouble(network, recent) {
+    const isLate = recent.final !== null && recent.final < NEARLY_ALL * recent.accepted;
+    const isFailing = recent.accepted !== null && recent.accepted < NEARLY_ALL;
+    const alive = network.members.filter(member => member[1] !== KILLED);
+    const cutOff = alive.filter(member => network.cutOff.includes(member[0])).length;
+    if (network.kind === 'server' && !network.server) return 'the server is down';
+    if (network.kind === 'server' && cutOff) {
+      return cutOff + ' of ' + counted(alive.length, 'member') + ' cannot reach the server';
+    }
+    if (network.hasQuorum === false && network.validators && 'withoutFinality' in network) {
+      return network.linkedValidators + ' of ' + counted(network.validators, 'validator')
+        + (network.linkedValidators === 1 ? ' is' : ' are') + ' together; finality needs more than two thirds';
+    }
+    if (network.overloaded && (isLate || isFailing || isFinalityStalled(network))) return 'this machine is overloaded';
+    return isFinalityStalled(network) ? 'no block has become final for ' + network.withoutFinality + ' s' : '';
+  }
+
+  /**
+   * @param {Network[]} shown
+   * @returns {string[]} a sentence for each cause of trouble, with the networks that have it
+   */
+  function explanations(shown) {
+    const causes = new Map();
+    shown.forEach((network, index) => {
+      const cause = trouble(network, shares(network, index));
+      if (cause) causes.set(cause, [...causes.get(cause) || [], label(network)]);
+    });
+    const sentences = [...causes].map(([cause, labels]) => names(labels) + ': ' + cause + '.');
+    for (const network of shown.filter(one => one.lying && one.misled.length)) {
+      sentences.push(label(network) + ': ' + counted(network.misled.length, 'member') + ' got false addresses, '
+        + network.suspecting + ' noticed the lie.');
+    }
+    for (const network of shown.filter(one => one.lying)) {
+      sentences.push('Newcomers with an invitation do not need the ' + KINDS[network.kind].centre + '.');
+    }
+    return sentences;
+  }
+
+  /**
+   * Draws the payments of one network: a bar for each second, and above it the wait until they were final.
+   * @param {CanvasRenderingContext2D} pen
+   * @param {number} index of the network
+   * @param {{x: function(number): number, from: number, base: number, height: number, bar: number, rem: number,
+   *     waitMax: number}} lane x maps seconds to pixels; waitMax is the wait that fills the lane
+   */
+  function drawLane(pen, index, {x, from, base, height, bar, rem, waitMax}) {
+    const barHeight = .42 * height, waitBase = base - barHeight - 2, waitHeight = .5 * height;
+    for (const second of payments[index].keys()) {
+      if (second < from || second >= Math.floor(now)) continue;
+      const one = outcomes(index, second), all = one.prompt + one.pending + one.late + one.failed;
+      let y = base;
+      for (const name of ['prompt', 'pending', 'late', 'failed']) {
+        const tall = barHeight * one[name] / Math.max(1, all);
+        pen.fillStyle = colours[name === 'prompt' ? 'final' : name];
+        pen.fillRect(x(second), y - tall, bar, tall);
+        y -= tall;
+      }
+      const tall = waitHeight * Math.min(1, one.wait / waitMax);
+      pen.fillStyle = colours.wait;
+      pen.fillRect(x(second), waitBase - tall, x(second + 1) - x(second) + .5, tall);
+    }
+    const {second, wait} = longestWait(index);
+    if (wait > networks[index].promptSeconds && second >= from) {
+      pen.fillStyle = colours.ink;
+      pen.fillText('waited up to ' + Math.round(wait) + ' s', x(second) + .5 * rem, waitBase - .25 * rem);
+    }
+  }
+
+  /**
+   * Places the two sides of a split in the two halves of a picture.
+   * @param {Network} network
+   * @param {number} number of a member, the server or the tracker
+   * @param {{width: number, height: number, rem: number}} size of the picture
+   * @returns {number[]} x and y
+   */
+  function placeApart(network, number, {width, height, rem}) {
+    if (number === SERVER) return network.kind === 'server' ? [width / 4, height / 2] : [width - 2.2 * rem, 1.5 * rem];
+    const isCutOff = network.cutOff.includes(number), top = network.kind === 'hybrid' ? 2.5 * rem : 0;
+    const side = network.members.map(member => member[0]).filter(other => network.cutOff.includes(other) === isCutOff);
+    const turn = 2 * Math.PI * side.indexOf(number) / side.length - Math.PI / 2, down = (height - top) / 2;
+    return [
+      width * (isCutOff ? .75 : .25) + (width / 4 - 2.2 * rem) * Math.cos(turn),
+      top + down + (down - 1.4 * rem) * Math.sin(turn)
+    ];
+  }

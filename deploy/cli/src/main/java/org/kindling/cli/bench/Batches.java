@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 
 /**
  * Measures operations per second in several batches of equal duration.
@@ -48,7 +49,7 @@ record Batches(Duration length, int count) {
                 rates.add(batch(pool, threads, operation));
             }
             Collections.sort(rates);
-            return new Rate(rates.get(count / 2), rates.get(0), rates.get(count - 1));
+            return new Rate(new Distribution(rates).median(), rates.get(0), rates.get(count - 1));
         } finally {
             pool.shutdownNow();
         }

@@ -9,6 +9,7 @@ import java.util.function.ToDoubleFunction;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.state.StateTrie;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.disk.Store;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
@@ -113,7 +114,7 @@ final class LedgerGrowth {
     }
 
     private static double median(List<Micros> blocks, ToDoubleFunction<Micros> part) {
-        return blocks.stream().mapToDouble(part).sorted().toArray()[blocks.size() / 2];
+        return Distribution.of(blocks.stream().mapToDouble(part)).median();
     }
 
     private Transaction payment(int account, Function<TransactionBody, Transaction> seal) {

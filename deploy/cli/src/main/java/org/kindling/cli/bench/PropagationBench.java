@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.kindling.cli.compare.ProcessNetwork;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -340,11 +341,11 @@ final class PropagationBench {
     }
 
     private static ObjectNode json(List<Double> values) {
-        List<Double> sorted = values.stream().sorted().toList();
+        Distribution all = new Distribution(values);
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("median", round(sorted.get(sorted.size() / 2)))
-                .put("p99", round(sorted.get(sorted.size() * 99 / 100)));
+                .put("median", round(all.median()))
+                .put("p99", round(all.quantile(0.99)));
     }
 
     private static double round(double value) {

@@ -19,6 +19,7 @@ import org.kindling.cli.node.PeerProcess;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
@@ -107,7 +108,8 @@ record StallBench(int slots, int starts, Path folder, Consumer<String> progress)
     }
 
     private static double median(List<double[]> runs, int figure) {
-        return rounded(runs.stream().mapToDouble(run -> run[figure]).sorted().toArray()[runs.size() / 2]);
+        return rounded(
+                Distribution.of(runs.stream().mapToDouble(run -> run[figure])).median());
     }
 
     private static double rounded(double value) {

@@ -15,6 +15,7 @@ import org.kindling.cli.node.PeerProcess;
 import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.disk.TextFile;
 
@@ -132,7 +133,6 @@ final class StartupBench {
     }
 
     private static double median(List<Double> seconds) {
-        List<Double> sorted = seconds.stream().sorted().toList();
-        return Math.round(sorted.get(sorted.size() / 2) * 100) / 100.0;
+        return Math.round(new Distribution(seconds).median() * 100) / 100.0;
     }
 }

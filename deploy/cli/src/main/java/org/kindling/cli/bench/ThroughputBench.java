@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.compare.ProcessNetwork;
 import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 
 /**
  * Measures how many payments per second become final on all validators, each a process of its own on this machine, and
@@ -202,8 +203,9 @@ final class ThroughputBench {
 
     private static void addDelays(ObjectNode result, List<Long> millisToFinal) {
         if (!millisToFinal.isEmpty()) {
-            result.put("millisToFinalMedian", millisToFinal.get(millisToFinal.size() / 2))
-                    .put("millisToFinalP99", millisToFinal.get(millisToFinal.size() * 99 / 100));
+            Distribution all = Distribution.of(millisToFinal.stream().mapToDouble(Long::doubleValue));
+            result.put("millisToFinalMedian", Math.round(all.median()))
+                    .put("millisToFinalP99", Math.round(all.quantile(0.99)));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.disk.FileAccess;
 
 /**
@@ -232,7 +233,7 @@ public final class TrackerBench {
                 List<Double> sorted = new ArrayList<>(values);
                 Collections.sort(sorted);
                 json.putObject(name)
-                        .put("median", rounded(sorted.get(sorted.size() / 2)))
+                        .put("median", rounded(new Distribution(sorted).median()))
                         .put("min", rounded(sorted.get(0)))
                         .put("max", rounded(sorted.get(sorted.size() - 1)));
             });

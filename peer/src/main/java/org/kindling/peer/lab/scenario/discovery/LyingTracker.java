@@ -2,9 +2,11 @@ package org.kindling.peer.lab.scenario.discovery;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.IntStream;
 import org.kindling.peer.lab.engine.LabTracker;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.peer.lab.scenario.measure.Distribution;
 
 public final class LyingTracker extends Scenario {
     private static final Duration LYING_TIME = Duration.ofMinutes(10);
@@ -88,10 +90,10 @@ public final class LyingTracker extends Scenario {
                     "firstSuspicionSeconds",
                     ScenarioRun.seconds(
                             Duration.between(lyingFrom, run.factRecorder().suspectedAt(0))));
-            run.measure(
-                    "medianSuspicionSeconds",
-                    ScenarioRun.seconds(
-                            Duration.between(lyingFrom, run.factRecorder().suspectedAt(suspecting / 2))));
+            Distribution seconds = Distribution.of(IntStream.range(0, suspecting)
+                    .mapToObj(run.factRecorder()::suspectedAt)
+                    .mapToDouble(at -> ScenarioRun.seconds(Duration.between(lyingFrom, at))));
+            run.measure("medianSuspicionSeconds", seconds.median());
         }
         run.expectFault(fault);
     }

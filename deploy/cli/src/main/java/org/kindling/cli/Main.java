@@ -3,14 +3,12 @@ package org.kindling.cli;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import org.kindling.cli.compare.CompareCommand;
 import org.kindling.cli.install.ManPagesCommand;
@@ -18,9 +16,6 @@ import org.kindling.cli.install.ShareClassesCommand;
 import org.kindling.cli.member.InviteCommand;
 import org.kindling.cli.member.MemberCommand;
 import org.kindling.cli.network.NetworkCommand;
-import org.kindling.cli.node.FileFailure;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.option.OptionOrigin;
 import org.kindling.cli.option.Settings;
 import org.kindling.cli.peer.BackupCommand;
 import org.kindling.cli.peer.BlockCommand;
@@ -37,10 +32,9 @@ import org.kindling.protocol.crypto.NativeTls;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.MissingParameterException;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Entry point of the {@code kindling} command. */
@@ -56,6 +50,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  kindling peer --join kindling:… --data me     join a network by invitation",
             "  kindling status --data me                     show the state of a running peer",
             "  kindling doctor --data me                     diagnose a running peer",
+            "  kindling help wallet send                     show the options of a command",
             "",
             "Exit codes: 0 ok, 1 failed, 2 usage, 3 not ready or timed out, 4 refused, 5 verification failed."
         })
@@ -67,6 +62,7 @@ public final class Main {
             UpCommand.class,
             TrackerCommand.class,
             PeerCommand.class,
+            StopCommand.class,
             NetworkCommand.class,
             WalletCommand.class,
             StatusCommand.class,
@@ -78,6 +74,7 @@ public final class Main {
             InviteCommand.class,
             MemberCommand.class,
             BackupCommand.class,
+            HelpCommand.class,
             OptionsCommand.class,
             LabCommand.class);
 
@@ -105,8 +102,8 @@ public final class Main {
         int exitCode = run(args);
         ShutdownSignal.stopIfEnding();
         if (System.out.checkError() && exitCode == ExitCode.OK.code() && !isPiped()) {
-            System.err.println("kindling: could not write all output to stdout");
-            exitCode = ExitCode.FAILED.code();
+            exitCode = Failures.ofProcess(
+                    new CommandFailed(ExitCode.FAILED, "could not write all output to stdout"), List.of());
         }
         ShutdownSignal.done(exitCode);
         System.exit(exitCode);
@@ -125,12 +122,11 @@ public final class Main {
     }
 
     private static int run(String[] args) {
+        Failures.expect(List.of(args));
         try {
             return commandLine(args).execute(args);
-        } catch (CommandFailed failure) {
-            ShutdownSignal.stopIfEnding();
-            System.err.println("kindling: " + failure.getMessage());
-            return failure.exitCode().code();
+        } catch (RuntimeException | VirtualMachineError | LinkageError | AssertionError thrown) {
+            return Failures.ofProcess(thrown, List.of(args));
         }
     }
 
@@ -156,8 +152,14 @@ public final class Main {
         CommandLine commandLine = new CommandLine(new Main());
         commands.forEach(commandLine::addSubcommand);
         commandLine.setDefaultValueProvider(Settings.ofThisProcess());
-        commandLine.setExecutionExceptionHandler(Main::failed);
-        commandLine.setParameterExceptionHandler(Main::usageError);
+        Arguments arguments = new Arguments();
+        commandLine.setExpandAtFiles(false).getCommandSpec().preprocessor(arguments);
+        commandLine.setAllowSubcommandsAsOptionParameters(true);
+        commandLine.setExecutionExceptionHandler(Failures::ofCommand);
+        commandLine.setParameterExceptionHandler((error, typed) -> Failures.ofUsage(error, arguments.words()));
+        Map<String, IHelpSectionRenderer> sections = commandLine.getHelpSectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
+        commandLine.setHelpSectionMap(sections);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setExecutionStrategy(Main::run);
         return commandLine;
@@ -171,7 +173,12 @@ public final class Main {
         requireKnownArguments(parsed);
         CommandLine root = parsed.commandSpec().commandLine();
         Settings settings = (Settings) root.getDefaultValueProvider();
-        warnings(settings, root).forEach(warning -> root.getErr().println("kindling: warning: " + warning));
+        List<CommandLine> commands = parsed.asCommandLineList();
+        CommandLine command = commands.get(commands.size() - 1);
+        Failures.expect(command);
+        List<String> warnings = new ArrayList<>(warnings(settings, root));
+        warnings.addAll(settings.storedWarnings(command.getCommandSpec()));
+        warnings.forEach(warning -> root.getErr().println(Redaction.of("kindling: warning: " + warning)));
         boolean isService = parsed.hasSubcommand()
                 && SERVICES.containsKey(parsed.subcommand().commandSpec().name());
         Level level = settings.logLevel().map(Level::toLevel).orElse(isService ? Level.INFO : Level.WARN);
@@ -195,63 +202,6 @@ public final class Main {
      */
     private static List<String> warnings(Settings settings, CommandLine root) {
         return settings.warnings(root).isEmpty() ? List.of() : settings.warnings(commandLine());
-    }
-
-    /**
-     * Prints one line for a wrong argument, and the whole help only if a subcommand is missing.
-     *
-     * <p>A misspelt required option is reported as unknown rather than as missing. Only its name is passed on: its
-     * value is unmatched too, and picocli suggests alternatives for a single word only.
-     */
-    private static int usageError(ParameterException first, String[] arguments) {
-        List<String> unmatched = first.getCommandLine().getUnmatchedArguments();
-        ParameterException error = first instanceof MissingParameterException && !unmatched.isEmpty()
-                ? new UnmatchedArgumentException(first.getCommandLine(), unmatched.subList(0, 1))
-                : first;
-        CommandLine command = error.getCommandLine();
-        PrintWriter err = command.getErr();
-        boolean isUnknown = error instanceof UnmatchedArgumentException;
-        err.println("kindling: " + error.getMessage() + OptionOrigin.origins(error, arguments));
-        if (!command.getSubcommands().isEmpty() && !isUnknown) {
-            command.usage(err);
-        } else if (!UnmatchedArgumentException.printSuggestions(error, err)) {
-            err.println("help: " + command.getCommandSpec().qualifiedName() + " --help");
-        }
-        if (List.of(arguments).contains("--json")) {
-            err.println(new CommandFailed(ExitCode.USAGE, String.valueOf(error.getMessage())).json());
-        }
-        err.flush();
-        return ExitCode.USAGE.code();
-    }
-
-    private static int failed(Exception exception, CommandLine commandLine, CommandLine.ParseResult parsed) {
-        ShutdownSignal.stopIfEnding();
-        PrintWriter err = commandLine.getErr();
-        if (exception instanceof CommandFailed failure) {
-            String sentence = String.valueOf(failure.getMessage());
-            err.println("kindling: " + sentence + OptionOrigin.origins(sentence, parsed));
-            if (isJson(commandLine)) {
-                err.println(failure.json());
-            }
-            err.flush();
-            return failure.exitCode().code();
-        }
-
-        Optional<String> reason = exception instanceof StartFailed
-                ? Optional.ofNullable(exception.getMessage())
-                : FileFailure.ofMachine(exception);
-        if (reason.isPresent()) {
-            return failed(new CommandFailed(ExitCode.FAILED, reason.get(), exception), commandLine, parsed);
-        }
-        err.println("kindling: internal error: " + exception + "; please report it with this stack trace:");
-        exception.printStackTrace(err);
-        err.flush();
-        return ExitCode.FAILED.code();
-    }
-
-    private static boolean isJson(CommandLine command) {
-        OptionSpec option = command.getCommandSpec().findOption("--json");
-        return option != null && Boolean.TRUE.equals(option.getValue());
     }
 
     /** The version in the jar's manifest; classes that run without a jar have none. */

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.Settings;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -21,10 +23,19 @@ import picocli.CommandLine.Spec;
 /** {@code kindling options}: prints every option with its environment variable, settings key and default. */
 @Command(
         name = "options",
-        description = "List every option with its environment variable, its key in the settings file and its default.",
+        description = {
+            "List every option with its environment variable, its key in the settings file and its default.",
+            "Then show the values with which a peer would start, and where they are set; with --data only these."
+        },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  kindling options", "  kindling options --json"})
+        footer = {
+            "  kindling options",
+            "  kindling options --json",
+            "  kindling options --data me",
+            "  kindling options --data me --forget tracker,mine",
+            "  kindling options --forget all"
+        })
 final class OptionsCommand implements Runnable {
     private static final List<String> COLUMNS = List.of("command", "flag", "environment", "file", "default");
 
@@ -37,17 +48,47 @@ final class OptionsCommand implements Runnable {
     @Option(names = "--markdown", description = "Print the table in Markdown, as in docs/configuration.md.")
     private boolean isMarkdown;
 
+    @Mixin
+    private FolderOption data;
+
+    @Option(
+            names = "--forget",
+            split = Settings.LIST,
+            splitSynopsisLabel = ",",
+            paramLabel = "NAME|all",
+            description = "Remove these options from those that 'kindling peer --remember' has stored.")
+    private List<String> forgotten = List.of();
+
     @Override
     public void run() {
+        if (!forgotten.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+            PeerSettings peer = new PeerSettings(spec.root(), data.folder());
+            peer.requirePeer();
+            peer.forget(forgotten);
+            if (printer.isJson()) {
+                printer.json(JsonNodeFactory.instance.objectNode().set("peer", peer.json()));
+            } else {
+                peer.print(printer);
+            }
+            return;
+        }
         Map<String, List<String>> rows = new TreeMap<>();
         collect(spec.root().commandLine(), "", rows);
+        Optional<PeerSettings> peer =
+                data.isDefault() && Settings.of(spec).defaultFolder().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new PeerSettings(spec.root(), data.folder()));
         if (printer.isJson()) {
-            printer.json(json(rows.values()));
+            ObjectNode shape = json(rows.values());
+            peer.ifPresent(settings -> shape.set("peer", settings.json()));
+            printer.json(shape);
         } else if (isMarkdown) {
             printer.line(markdown(COLUMNS) + "\n" + "|---".repeat(COLUMNS.size()) + "|");
             rows.values().forEach(row -> printer.line(markdown(row)));
         } else {
             printer.table(COLUMNS, new ArrayList<>(rows.values()));
+            printer.line("");
+            peer.ifPresent(settings -> settings.print(printer));
         }
     }
 
@@ -74,17 +115,17 @@ final class OptionsCommand implements Runnable {
             if (!option.hidden() && !option.usageHelp() && !option.versionHelp()) {
                 String defaultText = option.defaultValue() == null ? "" : option.defaultValue();
                 rows.put(
-                        path + " " + option.longestName(),
+                        path + " " + Settings.name(option),
                         List.of(
                                 path.strip(),
-                                option.longestName(),
+                                Settings.name(option),
                                 Settings.isSettable(option) ? Settings.variable(option) : "",
                                 Settings.isSettable(option) ? Settings.key(option) : "",
                                 defaultText));
             }
         }
         command.getSubcommands().forEach((name, sub) -> {
-            if (!sub.getCommandSpec().usageMessage().hidden()) {
+            if (!sub.getCommandSpec().usageMessage().hidden() && name.equals(sub.getCommandName())) {
                 collect(sub, path + " " + name, rows);
             }
         });

@@ -11,14 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.UpNetwork.Member;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.network.StakeNetwork;
+import org.kindling.cli.node.Await;
 import org.kindling.cli.node.MachineShare;
 import org.kindling.cli.node.PeerWaves;
 import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.node.StartFailed;
+import org.kindling.cli.node.StopRequest;
+import org.kindling.cli.node.Stopper;
 import org.kindling.cli.option.ConsensusOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.option.SlotOption;
@@ -40,7 +44,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description = {
-            "Run a network on this machine until Ctrl-C or SIGTERM.",
+            "Run a network on this machine until Ctrl-C, SIGTERM or 'kindling stop'.",
             "Starts a tracker and peers. The next start on the same directory resumes the network."
         },
         mixinStandardHelpOptions = true,
@@ -100,13 +104,45 @@ final class UpCommand implements Runnable {
         if (peers < 1 || peers > 200) {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 1 to 200");
         }
-        if (FolderLock.isHeldElsewhere(data.resolve("peer-1"))) {
+        if (FolderLock.isHeldElsewhere(lockFolder(data)) || FolderLock.isHeldElsewhere(data.resolve("peer-1"))) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "the network in '" + data + "' is already running; stop it first, or choose another directory");
+                    "the network in '" + data
+                            + "' is already running; choose another directory, or stop it first: kindling stop --data "
+                            + ShellWord.of(data));
         }
         NetworkSpec network = network();
         ShutdownSignal.prepare();
+        try {
+            Path own = Files.createDirectories(lockFolder(data));
+            FolderLock lock = FolderLock.take(own, "network", () -> {});
+            Stopper watch = new StopRequest(own).watch(ShutdownSignal::stop);
+            try (lock) {
+                run(network);
+            } finally {
+                watch.stop();
+            }
+        } catch (FolderLock.InUse e) {
+            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + Await.reason(e), e);
+        }
+    }
+
+    /** The directory that is locked while the network runs, also if none of its peers does. */
+    static Path lockFolder(Path data) {
+        return data.resolve(".up");
+    }
+
+    /** The data directories of the peers of a network. */
+    static List<Path> peerFolders(Path data) {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> data.resolve("peer-" + number))
+                .takeWhile(Files::exists)
+                .toList();
+    }
+
+    private void run(NetworkSpec network) {
         Printer printer = new Printer(spec);
         try (UpNetwork up = new UpNetwork(data, network, isProcesses, MachineShare.limits(peers), printer::message)) {
             Optional<String> tracker = isTrackerless ? Optional.empty() : Optional.of(up.startTracker());
@@ -115,6 +151,8 @@ final class UpCommand implements Runnable {
             if (!ShutdownSignal.isRequested()) {
                 warnIfTooFew(network);
                 announce(network, tracker, up.openPage(), up.members());
+            } else {
+                Failures.interrupted();
             }
             ShutdownSignal.await();
         } catch (StartFailed e) {
@@ -124,10 +162,7 @@ final class UpCommand implements Runnable {
 
     /** The number of peers with a directory; empty for a new network. */
     private OptionalInt existingPeers() {
-        int count = 0;
-        while (Files.exists(data.resolve("peer-" + (count + 1)))) {
-            count++;
-        }
+        int count = peerFolders(data).size();
         return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
     }
 
@@ -264,7 +299,7 @@ final class UpCommand implements Runnable {
             }
         }
         printer.line("");
-        printer.line("until Ctrl-C or SIGTERM; in another terminal: kindling status --data "
+        printer.line("until Ctrl-C or 'kindling stop'; in another terminal: kindling status --data "
                 + ShellWord.of(data.resolve("peer-1")));
     }
 

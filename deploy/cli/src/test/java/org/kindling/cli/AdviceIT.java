@@ -197,6 +197,6 @@ final class AdviceIT {
 
         assertThat(said)
                 .contains("valid up to block 604801", "does not age while no blocks are made")
-                .doesNotContain("staked", "go-on");
+                .doesNotContain("staked", "network recover");
     }
 }

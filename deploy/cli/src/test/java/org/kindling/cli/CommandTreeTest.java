@@ -3,12 +3,18 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.option.Settings;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,7 +24,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandTreeTest {
     /** Commands without structured output. */
     private static final Set<String> WITHOUT_JSON =
-            Set.of("kindling completion", "kindling man-pages", "kindling share-classes");
+            Set.of("kindling help", "kindling completion", "kindling man-pages", "kindling share-classes");
 
     @Test
     void everyCommandHasADescriptionAndAnExample() {
@@ -136,6 +142,90 @@ final class CommandTreeTest {
         assertThat(output.out()).isEmpty();
     }
 
+    @Test
+    void helpShowsEveryCommandAsItsOptionDoes() {
+        CommandLine kindling = commandLine();
+        for (CommandSpec command : commands()) {
+            StringWriter out = new StringWriter();
+            List<String> line = words(command.qualifiedName().replaceFirst("^kindling", "help"));
+
+            int exitCode = kindling.setOut(new PrintWriter(out)).execute(line.toArray(String[]::new));
+
+            assertThat(exitCode).as(command.qualifiedName()).isZero();
+            assertThat(out.toString()).isEqualTo(command.commandLine().getUsageMessage());
+        }
+        assertThat(CommandOutput.by("help", "wallet", "sned").err()).contains("Unknown command: 'sned'");
+    }
+
+    @Test
+    void helpListsEachCommandOnceUnderItsTask() {
+        String help = CommandOutput.by("--help").out();
+
+        assertThat(help).containsSubsequence("Run a network\n", "  stop ", "Pay and look up\n", "  wallet ");
+        commandLine()
+                .getSubcommands()
+                .forEach((name, command) -> assertThat(help.lines())
+                        .filteredOn(line -> line.startsWith("  " + name + " "))
+                        .as(name)
+                        .hasSize(command.getCommandSpec().usageMessage().hidden() ? 0 : 1));
+    }
+
+    @Test
+    void earlierNamesWorkButAreNotAdvertised() {
+        assertThat(CommandOutput.by("network", "go-on", "--help").out()).startsWith("Usage: kindling network recover");
+        assertThat(CommandOutput.by("peers", "anchor", "--help").out()).startsWith("Usage: kindling peers publish");
+        assertThat(CommandOutput.by("network", "--help").out())
+                .contains("recover")
+                .doesNotContain("go-on");
+    }
+
+    @Test
+    void everyUsageErrorEndsWithJsonIfThatIsDemanded() throws Exception {
+        CommandLine typed = commandLine();
+        CommandLine set =
+                commandLine().setDefaultValueProvider(new Settings(Map.of("KINDLING_JSON", "yes"), new Properties()));
+        for (CommandSpec command : commands()) {
+            if (command.findOption("--json") != null) {
+                String name = command.qualifiedName().replaceFirst("^kindling", "");
+
+                assertFailsWithJson(typed, name + " --no-such-option --json");
+                assertFailsWithJson(typed, name + " --json=true --no-such-option");
+                assertFailsWithJson(set, name + " --no-such-option");
+            }
+        }
+    }
+
+    @Test
+    void everyCommandWithoutItsPeerEndsWithJson(@TempDir Path folder) throws Exception {
+        CommandLine kindling = commandLine();
+        for (CommandSpec command : commands()) {
+            if (command.findOption("--api") != null) {
+                String example = Stream.of(command.usageMessage().footer())
+                        .filter(line -> line.startsWith("  " + command.qualifiedName()) && line.contains("--data me"))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(command.qualifiedName() + " has no example"));
+                String line = example.substring("  kindling ".length()).split(" {2,}| > ", 2)[0];
+
+                assertFailsWithJson(
+                        kindling,
+                        line.replace(" --json", "").replace("--data me", "--json --data " + folder.resolve("none")));
+            }
+        }
+    }
+
+    private static void assertFailsWithJson(CommandLine kindling, String line) throws Exception {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode = kindling.setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(words(line).toArray(String[]::new));
+
+        JsonNode failure = new CommandOutput(exitCode, out.toString(), err.toString()).failure();
+        assertThat(failure.path("exitCode").asInt()).as(line).isPositive().isEqualTo(exitCode);
+        assertThat(failure.path("reason").asText()).as(line).isNotEmpty().isNotEqualTo("internal-error");
+        assertThat(out.toString()).as(line).isEmpty();
+    }
+
     /** The command tree without environment variables and settings file. */
     private static CommandLine commandLine() {
         return Main.commandLine().setDefaultValueProvider(new Settings(Map.of(), new Properties()));
@@ -155,6 +245,6 @@ final class CommandTreeTest {
 
     private static void collect(CommandSpec command, List<CommandSpec> found) {
         found.add(command);
-        command.subcommands().values().forEach(sub -> collect(sub.getCommandSpec(), found));
+        command.subcommands().values().stream().distinct().forEach(sub -> collect(sub.getCommandSpec(), found));
     }
 }

@@ -61,8 +61,10 @@ final class ConfigurationTest {
     void settingHasOneMeaningInAllCommands() {
         Map<String, Set<String>> meanings = new TreeMap<>();
         for (OptionSpec option : options(Main.commandLine())) {
-            meanings.computeIfAbsent(Settings.key(option), key -> new TreeSet<>())
-                    .add(option.longestName() + " " + option.paramLabel().replaceFirst("^<.*>$", ""));
+            for (String name : Settings.keys(option)) {
+                meanings.computeIfAbsent(name, key -> new TreeSet<>())
+                        .add(Settings.name(option) + " " + option.paramLabel().replaceFirst("^<.*>$", ""));
+            }
         }
 
         assertThat(meanings).hasSizeGreaterThan(30);
@@ -105,6 +107,44 @@ final class ConfigurationTest {
         }
         assertThat(with(Map.of("KINDLING_JSON", "perhaps"), "version").exitCode())
                 .isEqualTo(ExitCode.USAGE.code());
+    }
+
+    @Test
+    void switchThatIsBothSetAndTypedIsOn() {
+        CommandLine.ParseResult peer = with(Map.of("KINDLING_MINE", "true"), Map.of("json", "yes"))
+                .parseArgs("peer", "--mine", "--json")
+                .subcommand();
+
+        assertThat(peer.commandSpec().findOption("--mine").<Boolean>getValue()).isTrue();
+        assertThat(peer.commandSpec().findOption("--json").<Boolean>getValue()).isTrue();
+    }
+
+    @Test
+    void settingIsTakenLiterally() {
+        for (String value :
+                List.of("${user.home}", "${env:PATH}", "a$$b", "$${x}", "$$$", "${", "${a:-b}$", "@pom.xml")) {
+            assertThat(listen(with(Map.of("KINDLING_LISTEN", value), Map.of()), "tracker"))
+                    .isEqualTo(value);
+            assertThat(listen(with(Map.of(), Map.of("listen", value)), "tracker"))
+                    .isEqualTo(value);
+            assertThat(listen(with(Map.of(), Map.of()), "tracker", FLAG, value)).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void everyNameOfAnOptionIsASetting() {
+        for (CommandLine kindling : List.of(
+                with(Map.of("KINDLING_LEAST_STAKE", "7"), Map.of("min-stake", "1")),
+                with(Map.of("KINDLING_MIN_STAKE", "7"), Map.of()),
+                with(Map.of(), Map.of("least-stake", "7")))) {
+            CommandLine.ParseResult create = kindling.parseArgs("network", "create", "n", "--out", "n")
+                    .subcommand()
+                    .subcommand();
+
+            assertThat(create.commandSpec().findOption("--min-stake").<Object>getValue())
+                    .hasToString("7");
+            assertThat(Settings.of(create.commandSpec()).warnings(kindling)).isEmpty();
+        }
     }
 
     @Test

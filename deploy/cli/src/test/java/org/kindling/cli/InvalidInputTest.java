@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
+import org.kindling.protocol.announce.TrackerUrl;
 
 /** Usage errors: reported in one line, before any peer is queried and any file is written. */
 final class InvalidInputTest {
@@ -48,9 +49,11 @@ final class InvalidInputTest {
 
     @Test
     void invalidArgumentIsRejectedLocally() {
-        for (String argument : List.of("block foo", "block -1", "tx abc", "tx " + "g".repeat(64))) {
+        for (String argument : List.of("block foo", "block -1", "tx abc")) {
             assertThat(usageError(argument + " --api " + UNREACHABLE).err()).contains(argument.split(" ", -1)[1]);
         }
+        assertThat(usageError("tx " + "g".repeat(64) + " --api " + UNREACHABLE).err())
+                .contains("not a transaction id");
         for (String count : List.of("-1", "0", "101")) {
             assertThat(usageError("wallet history kd1 --api " + UNREACHABLE + " --count " + count)
                             .err())
@@ -108,7 +111,7 @@ final class InvalidInputTest {
 
         for (String tracker : List.of("http://127.0.0.1:99999", "http://t:0", "http://t:7070/foo?x", "http://me@t")) {
             assertThat(usageError(peer + " --tracker " + tracker).err())
-                    .contains("--tracker", tracker, "not the address of a tracker");
+                    .contains("--tracker", TrackerUrl.withoutKey(tracker), "not the address of a tracker");
         }
         for (String seed : List.of("seed.example:99999", "seed.example:0")) {
             assertThat(usageError(peer + " --dns-seed " + seed).err())

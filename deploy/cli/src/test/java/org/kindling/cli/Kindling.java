@@ -111,6 +111,8 @@ public final class Kindling implements AutoCloseable {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("KINDLING_"));
+        // Not the default data directory of the user who runs the tests.
+        builder.environment().put("XDG_DATA_HOME", folder.toAbsolutePath().toString());
         builder.environment().putAll(environment);
         return new Kindling(builder.start(), "kindling " + String.join(" ", arguments), out, err);
     }

@@ -59,6 +59,7 @@ final class ManPage {
 
     private void subcommands() {
         List<CommandSpec> visible = command.getSubcommands().values().stream()
+                .distinct()
                 .map(CommandLine::getCommandSpec)
                 .filter(subcommand -> !subcommand.usageMessage().hidden())
                 .toList();

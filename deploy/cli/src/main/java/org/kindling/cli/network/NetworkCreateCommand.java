@@ -262,7 +262,7 @@ final class NetworkCreateCommand implements Runnable {
         if (!voters.keys().isEmpty()) {
             printer.line("give each operator one of the operator files; if too many validators are lost for good, "
                     + voters.needed() + " of " + voters.keys().size()
-                    + " operators together can recover the network: kindling network go-on");
+                    + " operators together can recover the network: kindling network recover");
             if (network.membership().access() == MembershipRules.Access.COMMUNITY) {
                 printer.line(
                         "only members write here, so make each operator one: kindling member promote FILE --role member --data DIR --admin-key "

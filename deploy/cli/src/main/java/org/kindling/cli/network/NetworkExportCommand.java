@@ -6,10 +6,10 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.option.FolderOption;
 import org.kindling.peer.shell.transfer.NetworkExport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling network export}: writes the rules and the chain of a network to one file. */
@@ -27,14 +27,15 @@ final class NetworkExportCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Option(names = "--data", paramLabel = "DIR", required = true, description = "Data directory of the peer.")
-    private Path data;
+    @Mixin
+    private FolderOption directory;
 
     @Parameters(paramLabel = "FILE", description = "New file.")
     private Path file;
 
     @Override
     public void run() {
+        Path data = directory.folder();
         try {
             Transfer.print(
                     new NetworkExport(data, file).run(new Transfer(printer, "exported")), "exported", file, printer);

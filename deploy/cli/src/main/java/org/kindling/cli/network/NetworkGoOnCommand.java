@@ -27,11 +27,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code kindling network go-on}: operators sign, one after another, that a stalled network continues without lost
+ * {@code kindling network recover}: operators sign, one after another, that a stalled network continues without lost
  * validators.
  */
 @Command(
-        name = "go-on",
+        name = "recover",
+        aliases = "go-on",
         description = {
             "Recover a network in which no block becomes final, by removing validators that are lost for good.",
             "Takes effect once enough operators of the network have signed the same statement."
@@ -39,9 +40,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling network go-on --data me",
-            "  kindling network go-on --operator op-1.wallet --data me --save lost.json",
-            "  kindling network go-on lost.json --operator op-2.wallet --data me",
+            "  kindling network recover --data me",
+            "  kindling network recover --operator op-1.wallet --data me --save lost.json",
+            "  kindling network recover lost.json --operator op-2.wallet --data me",
             "",
             "The first command shows which validators do not vote. With the second, an operator signs that they are lost"
                     + " for good, and sends the file to the next operator, who signs it with the third. A statement can be"
@@ -68,7 +69,7 @@ final class NetworkGoOnCommand implements Runnable {
     private @Nullable Path operator;
 
     @Option(
-            names = "--without",
+            names = {"--exclude", "--without"},
             paramLabel = "KEY|FILE",
             description = "Validator that is lost for good, by its key (64 hex digits) or its wallet file; may be"
                     + " repeated (default: all validators that do not vote).")
@@ -130,7 +131,7 @@ final class NetworkGoOnCommand implements Runnable {
             if (save == null || printer.isJson()) {
                 printer.json(shape(stuck, signed));
             }
-            printer.message("nothing was sent yet; the next operator signs with: kindling network go-on "
+            printer.message("nothing was sent yet; the next operator signs with: kindling network recover "
                     + (save == null
                             ? "FILE"
                             : ShellWord.of(save.toAbsolutePath().getFileName())) + " --operator FILE --data DIR");

@@ -6,13 +6,13 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.shell.disk.NewerFormat;
 import org.kindling.peer.shell.transfer.NetworkFile;
 import org.kindling.peer.shell.transfer.NetworkImport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling network import}: creates the data directory of a new peer from an exported network. */
@@ -32,14 +32,15 @@ final class NetworkImportCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Option(names = "--data", paramLabel = "DIR", required = true, description = "New data directory.")
-    private Path data;
+    @Mixin
+    private FolderOption directory;
 
     @Parameters(paramLabel = "FILE", description = "File that 'network export' wrote.")
     private Path file;
 
     @Override
     public void run() {
+        Path data = directory.folder();
         try {
             NetworkFile.Summary network = new NetworkImport(file, data).run(new Transfer(printer, "imported"));
             Transfer.print(network, "imported", data, printer);

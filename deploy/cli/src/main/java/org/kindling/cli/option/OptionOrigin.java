@@ -34,25 +34,26 @@ public final class OptionOrigin {
     }
 
     /** Origin and valid values of the option that could not be parsed. */
-    public static String origins(ParameterException mistake, String... arguments) {
+    public static String origins(ParameterException mistake, List<String> arguments) {
         ArgSpec argument = mistake.getArgSpec();
         if (!(argument instanceof OptionSpec option)) {
             return "";
         }
         boolean isTyped =
-                Stream.of(arguments).anyMatch(word -> List.of(option.names()).contains(word.split("=", 2)[0]));
+                arguments.stream().anyMatch(word -> List.of(option.names()).contains(word.split("=", 2)[0]));
         String origin = describe(Stream.of(option), mistake.getCommandLine(), any -> !isTyped);
         return (option.typeInfo().isBoolean() ? SWITCH_VALUES : "") + origin;
     }
 
     private static boolean mentions(String message, OptionSpec option) {
-        return message.matches("(?s).*(?<![a-z-])" + option.longestName() + "(?![a-z-]).*");
+        return message.matches("(?s).*(?<![a-z-])" + Settings.name(option) + "(?![a-z-]).*");
     }
 
     private static String describe(Stream<OptionSpec> options, CommandLine command, Predicate<OptionSpec> isUntyped) {
         Settings settings = (Settings) command.getDefaultValueProvider();
         List<String> origins = options.filter(isUntyped)
-                .flatMap(option -> settings.origin(option).map(from -> option.longestName() + " from " + from).stream())
+                .flatMap(option ->
+                        settings.find(option).map(set -> Settings.name(option) + " from " + set.origin()).stream())
                 .toList();
         return origins.isEmpty() ? "" : " (" + String.join(", ", origins) + ")";
     }

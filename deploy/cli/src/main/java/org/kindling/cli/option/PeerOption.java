@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
  * Selects a running peer by its data directory, which contains the URL and the token of its API, or by URL.
  *
  * <p>Options on the command line take precedence over the environment and the settings file. If neither option is on
- * the command line, the data directory takes precedence.
+ * the command line, the data directory takes precedence. If neither is set anywhere, the default data directory
+ * is used.
  */
 public final class PeerOption {
     private static final String TOKEN_FILE = "api.token";
@@ -41,7 +42,8 @@ public final class PeerOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Data directory of the peer; also authorises this command to make changes.")
+            description =
+                    "Data directory of the peer; also authorises this command to make changes" + FolderOption.DEFAULT)
     private @Nullable Path data;
 
     @Option(
@@ -105,7 +107,7 @@ public final class PeerOption {
 
     private static String notRunning(Path folder) {
         return "the peer in '" + folder + "' is not running; start it: kindling peer --data " + ShellWord.of(folder)
-                + " (with --validator, --mine and --tracker as before)";
+                + (new StoredOptions(folder).exists() ? "" : " (with --validator, --mine and --tracker as before)");
     }
 
     static ExitCode code(int status) {
@@ -123,7 +125,12 @@ public final class PeerOption {
         if (api == null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "no peer given; name its data directory with --data DIR, or its API with --api URL");
+                    "no peer given"
+                            + Settings.of(command)
+                                    .defaultFolder()
+                                    .map(standard -> ", and none has run in the default directory '" + standard + "'")
+                                    .orElse("")
+                            + "; name its data directory with --data DIR, or its API with --api URL");
         }
         return WebUrl.checked("--api", api, "http://127.0.0.1:8080");
     }
@@ -137,6 +144,9 @@ public final class PeerOption {
     public Optional<Path> folder() {
         if (isTyped("--data") && isTyped("--api")) {
             throw new CommandFailed(ExitCode.USAGE, "--data and --api both name a peer; leave one of them out");
+        }
+        if (data == null && api == null) {
+            return Settings.of(command).defaultFolder().filter(PeerOption::isPeerFolder);
         }
         return isTyped("--api") ? Optional.empty() : Optional.ofNullable(data);
     }

@@ -26,15 +26,13 @@ import picocli.CommandLine.Option;
 
 /** Options of a peer that makes blocks: as a miner or with the key of a validator. */
 public final class ProductionOption {
-    @Option(names = "--mine", description = "Mine blocks, in a network with proof of work; needed at each start.")
+    @Option(names = "--mine", description = "Mine blocks, in a network with proof of work.")
     private boolean isMining;
 
     @Option(
             names = "--validator",
             paramLabel = "FILE",
-            description =
-                    "Vote with the key in this wallet file and, in a network with proof of stake, make blocks; needed"
-                            + " at each start.")
+            description = "Vote with the key in this wallet file and, in a network with proof of stake, make blocks.")
     private @Nullable Path validator;
 
     @Mixin

@@ -23,7 +23,7 @@ public final class StakeOption {
 
     /** Options that apply only to networks with validators. */
     private static final List<String> VOTING_FLAGS = List.of(
-            "--when-stalled", "--operators", "--operators-needed", "--vote-reward", "--least-stake", "--unstake-delay");
+            "--when-stalled", "--operators", "--operators-needed", "--vote-reward", "--min-stake", "--unstake-delay");
 
     /** The value of {@code --when-stalled} for a network with operators. */
     static final String OPERATORS = "operators";
@@ -66,7 +66,7 @@ public final class StakeOption {
                 "wait: no block becomes final until enough validators are back.",
                 "leak: absent validators gradually lose their voting weight; a partitioned network may stay split.",
                 "operators: like wait, but operators can agree to continue without the absent validators; see 'kindling"
-                        + " network go-on'."
+                        + " network recover'."
             })
     private Voting.Stall stall;
 
@@ -79,7 +79,7 @@ public final class StakeOption {
     private long voteReward;
 
     @Option(
-            names = "--least-stake",
+            names = {"--min-stake", "--least-stake"},
             defaultValue = "0",
             paramLabel = "UNITS",
             converter = Count.FromZero.class,

@@ -7,10 +7,10 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.option.FolderOption;
 import org.kindling.peer.shell.disk.PeerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling backup}: copies the data directory of a peer. */
@@ -30,8 +30,8 @@ public final class BackupCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Option(names = "--data", paramLabel = "DIR", required = true, description = "Data directory of the peer.")
-    private Path data;
+    @Mixin
+    private FolderOption directory;
 
     @Parameters(paramLabel = "COPY", description = "New directory for the copy.")
     private Path copy;
@@ -40,6 +40,7 @@ public final class BackupCommand implements Runnable {
 
     @Override
     public void run() {
+        Path data = directory.folder();
         try {
             long bytes = new PeerBackup(data).copyTo(copy, this::report);
             printer.result(

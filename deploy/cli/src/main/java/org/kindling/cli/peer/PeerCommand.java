@@ -17,11 +17,15 @@ import org.kindling.cli.node.Await;
 import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.node.RunningPeer.ApiAddress;
 import org.kindling.cli.node.StartFailed;
+import org.kindling.cli.node.StopRequest;
+import org.kindling.cli.node.Stopper;
+import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.ProductionOption;
 import org.kindling.cli.option.SeedOption;
 import org.kindling.cli.option.Settings;
 import org.kindling.cli.option.ShellWord;
+import org.kindling.cli.option.StoredOptions;
 import org.kindling.cli.option.VerboseOption;
 import org.kindling.cli.wallet.ValidatorKey;
 import org.kindling.peer.boundary.PeerView;
@@ -47,7 +51,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "peer",
         description = {
-            "Run a peer until Ctrl-C or SIGTERM.",
+            "Run a peer until Ctrl-C, SIGTERM or 'kindling stop'.",
             "Started again on the same data directory, the peer resumes; it needs neither a tracker nor other peers for that."
         },
         mixinStandardHelpOptions = true,
@@ -61,11 +65,12 @@ import picocli.CommandLine.Spec;
             "  kindling peer --join kindling:… --data me --tracker udp://tracker.example:6969 --listen 0.0.0.0:7000",
             "  kindling peer --join kindling:… --data me --proxy socks5://127.0.0.1:9050",
             "  kindling peer --data me                  resume",
-            "  kindling peer --data me --validator my.wallet --tracker http://127.0.0.1:7070   resume as a validator",
             "  kindling peer --data me --mine           resume as a miner",
+            "  kindling peer --validator my.wallet --tracker http://127.0.0.1:7070 --remember",
+            "  kindling peer                            resume with the remembered options",
             "",
-            "The data directory keeps the network, the key, the port and known peers. It does not keep --tracker,"
-                    + " --validator, --mine and other options, which are needed at each start."
+            "The data directory keeps the network, the key, the port and known peers; other options only with"
+                    + " --remember. 'kindling options --data DIR' shows them, and forgets them with --forget."
         })
 public final class PeerCommand implements Runnable {
     private static final String ANY_LOOPBACK_PORT = "127.0.0.1:0";
@@ -73,8 +78,13 @@ public final class PeerCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Data directory of the peer.")
-    private Path data;
+    @Mixin
+    private FolderOption directory;
+
+    @Option(
+            names = "--remember",
+            description = "Store the options of this start in the data directory, for all later starts.")
+    private boolean isRemembering;
 
     @Option(names = "--network", paramLabel = "DIR|FILE", description = "Network spec, as 'network create' wrote it.")
     private @Nullable Path network;
@@ -84,12 +94,11 @@ public final class PeerCommand implements Runnable {
 
     @Option(
             names = "--tracker",
-            split = "[\\s,]+(?=[a-z]+://)",
+            split = "[\\s,]+(?=[a-zA-Z]+://)",
             splitSynopsisLabel = ",",
             paramLabel = "URL",
-            description =
-                    "Tracker to ask for peers: http(s)://HOST:PORT for a Kindling tracker; udp://HOST:PORT or"
-                            + " http(s)://HOST:PORT/announce for any BitTorrent tracker. Several are separated by commas; needed at each start.")
+            description = "Tracker to ask for peers: http(s)://HOST:PORT for a Kindling tracker; udp://HOST:PORT or"
+                    + " http(s)://HOST:PORT/announce for any BitTorrent tracker. Several are separated by commas.")
     private @Nullable List<String> trackers;
 
     @Option(
@@ -126,6 +135,8 @@ public final class PeerCommand implements Runnable {
 
     @Option(
             names = "--api-origin",
+            split = Settings.LIST,
+            splitSynopsisLabel = ",",
             paramLabel = "URL",
             description = "Web site whose pages may use the API, such as https://wallet.example; may be repeated.")
     private @Nullable List<String> apiOrigins;
@@ -163,6 +174,7 @@ public final class PeerCommand implements Runnable {
     }
 
     private void run(PeerOptions locked) {
+        Path data = locked.folder();
         PeerFolderProbe.requireNetwork(locked).ifPresent(production::requireSupported);
         PeerOptions options = production.unlock(locked);
         ApiAddress apiAddress = apiAddress();
@@ -173,10 +185,15 @@ public final class PeerCommand implements Runnable {
             ShutdownSignal.started();
             production.requireSupported(peer.node().spec());
             production.requireHistory(ownValidator(peer), canFindPeers(peer, options), data);
+            if (isRemembering) {
+                remember(new StoredOptions(data));
+            }
+            Stopper watch = new StopRequest(data).watch(ShutdownSignal::stop);
             announce(peer, trackersOf(options));
             peer.node().stopped().onFailure(failure -> ShutdownSignal.stop());
             peer.node().listen(heap::count);
             ShutdownSignal.await();
+            watch.stop();
         } catch (StartFailed e) {
             ShutdownSignal.started();
             boolean isRefused = e.getCause() instanceof NewerFormat || FolderLock.isHeldElsewhere(data);
@@ -185,6 +202,14 @@ public final class PeerCommand implements Runnable {
         } finally {
             Await.result(facilities.close(), "the workers did not stop");
         }
+    }
+
+    private void remember(StoredOptions stored) {
+        Printer printer = new Printer(spec);
+        stored.remember(spec, warning -> printer.message("warning: " + warning));
+        printer.message((stored.exists() ? "options stored in '" + stored.file() + "'" : "no options need to be stored")
+                + "; the next start: kindling peer"
+                + (directory.isDefault() ? "" : " --data " + ShellWord.of(stored.folder())));
     }
 
     private ApiAddress apiAddress() {
@@ -199,7 +224,7 @@ public final class PeerCommand implements Runnable {
 
     private PeerOptions options() {
         HostPort address = HostPort.parse(listen, "--listen");
-        PeerOptions options = PeerOptions.in(data)
+        PeerOptions options = PeerOptions.in(directory.folder())
                 .listeningOn(address.host(), address.port())
                 .seeking(seeds.seeds())
                 .serving(service());
@@ -254,7 +279,11 @@ public final class PeerCommand implements Runnable {
 
     private boolean isListenNamed() {
         return !listen.equals(ANY_LOOPBACK_PORT)
-                || spec.commandLine().getParseResult().hasMatchedOption("--listen");
+                || spec.commandLine().getParseResult().hasMatchedOption("--listen")
+                || Settings.of(spec)
+                        .find(spec.findOption("--listen"))
+                        .filter(setting -> setting.source() == Settings.Source.DATA_DIRECTORY)
+                        .isPresent();
     }
 
     private static Endpoint endpoint(String text) {
@@ -273,7 +302,8 @@ public final class PeerCommand implements Runnable {
         try {
             return TrackerUrl.parse(text).text();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailed(ExitCode.USAGE, "--tracker is '" + text + "': " + e.getMessage(), e);
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--tracker is '" + TrackerUrl.withoutKey(text) + "': " + e.getMessage(), e);
         }
     }
 
@@ -301,6 +331,7 @@ public final class PeerCommand implements Runnable {
     }
 
     private void announce(RunningPeer peer, List<String> trackersOf) {
+        Path data = peer.folder();
         Printer printer = new Printer(spec);
         Optional<Capsule> capsule = isPrivate(peer) ? Optional.empty() : capsule(peer, printer);
         capsule.flatMap(invitation -> Invitation.warning(invitation.text())).ifPresent(printer::message);
@@ -316,6 +347,10 @@ public final class PeerCommand implements Runnable {
                     .put("mining", production.isMining());
             if (production.isValidating()) {
                 shape.put("validator", production.json(peer.node().spec(), status));
+            }
+            StoredOptions stored = new StoredOptions(data);
+            if (stored.exists()) {
+                shape.put("storedOptions", stored.file().toString());
             }
             shape.put("trackers", new JsonArray(trackersOf));
             capsule.ifPresent(invitation -> shape.put("capsule", invitation.text()));

@@ -38,7 +38,8 @@ public final class PeerFolderProbe {
         }
     }
 
-    private static void rejectForbidden(Path folder) {
+    /** Rejects a directory that this user may not read and write. */
+    public static void rejectForbidden(Path folder) {
         FileFailure.hidden(folder).ifPresent(reason -> {
             throw new CommandFailed(ExitCode.FAILED, "'" + folder + "' cannot be used: " + reason);
         });

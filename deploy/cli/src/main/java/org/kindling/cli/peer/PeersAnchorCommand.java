@@ -28,16 +28,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kindling peers anchor}: stores the record of a running peer in the ledger. */
+/** {@code kindling peers publish}: stores the record of a running peer in the ledger. */
 @Command(
-        name = "anchor",
+        name = "publish",
+        aliases = "anchor",
         description = {
             "Store the address of a running peer in the ledger.",
             "A peer that has lost all other sources of peers finds the address in its own copy of the chain."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
-        footer = "  kindling peers anchor --data me --wallet alice.wallet")
+        footer = "  kindling peers publish --data me --wallet alice.wallet")
 final class PeersAnchorCommand implements Runnable {
     @Mixin
     private Printer printer;
@@ -58,7 +59,7 @@ final class PeersAnchorCommand implements Runnable {
     private FeeOption price;
 
     @Option(
-            names = "--again",
+            names = {"--renew", "--again"},
             description = "Store another record although one exists, for example because the address has changed.")
     private boolean isAgain;
 
@@ -88,7 +89,7 @@ final class PeersAnchorCommand implements Runnable {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "a record of this peer " + existing.get()
-                            + "; nothing was sent; to store another one, add --again");
+                            + "; nothing was sent; to store another one, add --renew");
         }
     }
 

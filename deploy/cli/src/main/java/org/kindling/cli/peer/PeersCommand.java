@@ -29,7 +29,7 @@ import picocli.CommandLine.TypeConversionException;
         mixinStandardHelpOptions = true,
         subcommands = {PeersAddCommand.class, PeersAnchorCommand.class},
         footerHeading = "%nExamples:%n",
-        footer = {"  kindling peers --data me", "  kindling peers --data me --json"})
+        footer = {"  kindling peers list --data me", "  kindling peers --data me --json"})
 public final class PeersCommand implements Runnable {
     @Mixin
     private Printer printer;
@@ -39,6 +39,16 @@ public final class PeersCommand implements Runnable {
 
     @Override
     public void run() {
+        list(peer, printer);
+    }
+
+    @Command(
+            name = "list",
+            description = "List the links of a running peer.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling peers list --data me")
+    void list(@Mixin PeerOption peer, @Mixin Printer printer) {
         JsonNode answer = peer.ask(client -> client.read("/v1/peers"));
         if (printer.isJson()) {
             printer.json(answer);

@@ -127,7 +127,7 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "this peer has no links, so it cannot tell which validators are absent" + NOTHING_SIGNED
-                            + "; ask another peer, or name the lost validators with --without KEY; the validators are:\n"
+                            + "; ask another peer, or name the lost validators with --exclude KEY; the validators are:\n"
                             + String.join(
                                     "\n",
                                     lines(validators.stream()
@@ -181,7 +181,7 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
             if (!isObservedAbsent && !lost.contains(absent)) {
                 throw refused("this statement lists validator " + absent.hex() + " as absent, but this peer "
                         + (isIsolated ? "has no links and cannot confirm it" : "receives its votes")
-                        + "; if you know that it is lost for good, add --without " + absent.hex());
+                        + "; if you know that it is lost for good, add --exclude " + absent.hex());
             }
         }
         requireEnoughLeft(content.absent());
@@ -202,7 +202,7 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
         if (3 * voting <= 2 * left || left == 0) {
             throw refused("even without these validators no block would become final: " + percent(voting, left)
                     + " of the remaining stake votes, and more than two thirds are needed; name all lost validators,"
-                    + " or create a new statement without --without, which lists all silent ones");
+                    + " or create a new statement without --exclude, which lists all silent ones");
         }
     }
 

@@ -169,7 +169,7 @@ final class NetworkCreateCommandTest {
                     .contains(Address.of(key));
             assertThat(output.out()).contains(file.toString());
         }
-        assertThat(output.out()).contains("2 of 3", "kindling network go-on");
+        assertThat(output.out()).contains("2 of 3", "kindling network recover");
     }
 
     @Test

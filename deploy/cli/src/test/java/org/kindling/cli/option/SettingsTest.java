@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ final class SettingsTest {
         Path file = folder.resolve("kindling.properties");
         Files.write(file, text.getBytes(StandardCharsets.UTF_8));
 
-        assertThat(Settings.read(file).getProperty("data")).isEqualTo("my peer");
+        assertThat(SettingsFile.read(file).getProperty("data")).isEqualTo("my peer");
     }
 
     @Test
@@ -43,7 +44,7 @@ final class SettingsTest {
         Path file = folder.resolve("kindling.properties");
         Files.write(file, "\uFEFFdata=Bürgerkasse\r\n".getBytes(StandardCharsets.UTF_16LE));
 
-        assertThat(Settings.read(file).getProperty("data")).isEqualTo("Bürgerkasse");
+        assertThat(SettingsFile.read(file).getProperty("data")).isEqualTo("Bürgerkasse");
     }
 
     @ParameterizedTest
@@ -83,8 +84,48 @@ final class SettingsTest {
                 .hasMessageContaining("line 2");
     }
 
+    @Test
+    void escapedBackslashesAndCommentsAreNoInvalidEscapes() throws Exception {
+        String text = "# was in C:\\users\nlisten=C:\\\\users\\\\anna\n";
+
+        assertThat(parsed(text, "--listen").<String>getValue()).isEqualTo("C:\\users\\anna");
+        assertThatThrownBy(() -> settings(text + "data=\\users")).hasMessageContaining("line 3");
+    }
+
+    @Test
+    void everyValueIsReadAsItWasWritten() throws Exception {
+        Random random = new Random(1);
+        int[] characters = "\\u0a =:#!\t\n\r$ü𝄞\u2003\uFEFF".codePoints().toArray();
+        Path file = folder.resolve("written.properties");
+        for (int i = 0; i < 500; i++) {
+            int[] drawn = random.ints(random.nextInt(8), 0, characters.length)
+                    .map(at -> characters[at])
+                    .toArray();
+            String value = new String(drawn, 0, drawn.length);
+
+            Files.writeString(file, SettingsFile.line("key", value) + "next=1");
+
+            assertThat(SettingsFile.read(file)).containsOnly(Map.entry("key", value), Map.entry("next", "1"));
+        }
+    }
+
+    @Test
+    void defaultDirectoryIsTheUsualOneOfEachSystem() {
+        Map<String, String> home = Map.of("HOME", folder.toString(), "XDG_DATA_HOME", "relative");
+
+        assertThat(DefaultFolder.of(home, "Linux")).contains(folder.resolve(".local/share/kindling/peer"));
+        assertThat(DefaultFolder.of(home, "Mac OS X"))
+                .contains(folder.resolve("Library/Application Support/kindling/peer"));
+        assertThat(DefaultFolder.of(Map.of("LOCALAPPDATA", folder.toString()), "Windows 11"))
+                .contains(folder.resolve("kindling/peer"));
+        assertThat(DefaultFolder.of(Map.of("XDG_DATA_HOME", folder.toString()), "Linux"))
+                .contains(folder.resolve("kindling/peer"));
+        assertThat(DefaultFolder.of(Map.of("HOME", "?"), "Linux")).isEmpty();
+    }
+
     private Settings settings(String text) throws Exception {
-        return new Settings(Map.of(), Settings.read(Files.writeString(folder.resolve("kindling.properties"), text)));
+        return new Settings(
+                Map.of(), SettingsFile.read(Files.writeString(folder.resolve("kindling.properties"), text)));
     }
 
     private OptionSpec parsed(String text, String option) throws Exception {

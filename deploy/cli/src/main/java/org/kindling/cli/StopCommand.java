@@ -1,0 +1,170 @@
+package org.kindling.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.cli.node.Await;
+import org.kindling.cli.node.FileFailure;
+import org.kindling.cli.node.KindlingProcess;
+import org.kindling.cli.node.StopRequest;
+import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.option.ShellWord;
+import org.kindling.cli.option.WaitOption;
+import org.kindling.cli.peer.PeerFolderProbe;
+import org.kindling.peer.shell.disk.FolderLock;
+import org.kindling.peer.shell.disk.PeerFolder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * {@code kindling stop}: ends the process that runs on a data directory, by a {@link StopRequest}. A process that is
+ * still starting, or of a release without such requests, gets SIGTERM.
+ */
+@Command(
+        name = "stop",
+        description = {
+            "Stop a peer, or a network of 'kindling up', and wait until it has ended.",
+            "It shuts down as after Ctrl-C. Stopping what is not running is no error."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {"  kindling stop", "  kindling stop --data me", "  kindling stop --data net --timeout 120"})
+final class StopCommand implements Runnable {
+    private static final Duration BEFORE_SIGNAL = Duration.ofSeconds(2);
+    private static final List<String> SERVICES = List.of("peer", "tracker");
+    private static final String UP = "up";
+
+    @Mixin
+    private Printer printer;
+
+    @Mixin
+    private FolderOption data;
+
+    @Mixin
+    private WaitOption waiting;
+
+    private boolean isSignalled;
+
+    @Override
+    public void run() {
+        Path folder = data.folder();
+        PeerFolderProbe.rejectFile(folder);
+        PeerFolderProbe.rejectForbidden(folder);
+        List<Path> peers = UpCommand.peerFolders(folder);
+        boolean isNetwork = !peers.isEmpty() && PeerFolder.nodeId(folder).isEmpty();
+        Path own = isNetwork ? UpCommand.lockFolder(folder) : folder;
+        List<Path> locked = Stream.concat(Stream.of(own), isNetwork ? peers.stream() : Stream.of())
+                .filter(StopCommand::isLocked)
+                .toList();
+        if (locked.isEmpty() && !isNetwork && !data.isDefault() && !wasUsed(folder)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "'" + folder + "' is not the data directory of a peer or of 'kindling up'; check --data");
+        }
+        ObjectNode shape = JsonNodeFactory.instance
+                .objectNode()
+                .put("data", folder.toString())
+                .put("wasRunning", !locked.isEmpty());
+        if (locked.isEmpty()) {
+            printer.result(shape, "nothing is running in '" + folder + "'");
+            return;
+        }
+        Optional<KindlingProcess> process = isNetwork ? up(locked) : service(folder);
+        stop(new StopRequest(own), locked, process);
+        process.ifPresent(ended -> shape.put("pid", ended.handle().pid()));
+        printer.result(shape, "stopped what was running in '" + folder + "'");
+    }
+
+    private static boolean wasUsed(Path folder) {
+        return Files.exists(folder.resolve("lock")) || PeerFolder.nodeId(folder).isPresent();
+    }
+
+    private static boolean isLocked(Path folder) {
+        Path lock = folder.resolve("lock");
+        if (Files.exists(lock) && !Files.isReadable(lock)) {
+            throw new CommandFailed(ExitCode.FAILED, FileFailure.forbidden(lock));
+        }
+        return FolderLock.isHeldElsewhere(folder);
+    }
+
+    /** The process that runs only on this directory; refuses one that runs other peers too. */
+    private static Optional<KindlingProcess> service(Path folder) {
+        Optional<KindlingProcess> holder = KindlingProcess.holding(folder);
+        String command = holder.map(KindlingProcess::command).orElse("");
+        if (command.isEmpty() || command.startsWith("@")) {
+            return Optional.empty();
+        }
+        if (SERVICES.contains(command)) {
+            return holder;
+        }
+        Path network = folder.toAbsolutePath().normalize().resolveSibling("");
+        throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "'" + folder + "' is used by 'kindling " + command + "' (process "
+                                + holder.orElseThrow().handle().pid() + "), not by a peer of its own; "
+                                + (command.equals(UP)
+                                        ? "stop the whole network: kindling stop --data " + ShellWord.of(network)
+                                        : "end that command with Ctrl-C"))
+                .because("shared-process");
+    }
+
+    /** The process of {@code up}: it has one of the locks, or has started a peer that has one. */
+    private static Optional<KindlingProcess> up(List<Path> locked) {
+        List<KindlingProcess> holders = locked.stream()
+                .flatMap(folder -> KindlingProcess.holding(folder).stream())
+                .toList();
+        Optional<KindlingProcess> up = holders.stream()
+                .flatMap(holder -> Stream.concat(Stream.of(holder), holder.parent().stream()))
+                .filter(process -> process.command().equals(UP))
+                .findFirst();
+        if (up.isEmpty() && !holders.isEmpty() && holders.get(0).command().equals("peer")) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "these peers were not started by 'kindling up'; stop each one: kindling stop --data "
+                                    + ShellWord.of(locked.get(0)))
+                    .because("separate-peers");
+        }
+        return up;
+    }
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private void stop(StopRequest request, List<Path> locked, Optional<KindlingProcess> process) {
+        long signalNanos = System.nanoTime() + BEFORE_SIGNAL.toNanos();
+        String why = process.map(known -> "process " + known.handle().pid() + " is still shutting down")
+                .orElse("its process does not react, and cannot be signalled from here; end it where it was started");
+        try {
+            waiting.until("the end of what runs in '" + data.folder() + "'", () -> {
+                boolean isLocked = locked.stream().anyMatch(FolderLock::isHeldElsewhere);
+                if (!process.map(KindlingProcess::isRunning).orElse(isLocked)) {
+                    return Optional.empty();
+                }
+                send(request);
+                if (isLocked && !isSignalled && System.nanoTime() - signalNanos >= 0) {
+                    isSignalled = true;
+                    process.ifPresent(KindlingProcess::terminate);
+                }
+                return Optional.of(why);
+            });
+        } finally {
+            request.take();
+        }
+    }
+
+    private static void send(StopRequest request) {
+        try {
+            // An older 'up' has no directory of its own.
+            if (Files.isDirectory(request.folder())) {
+                request.send();
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    ExitCode.FAILED, "'" + request.folder() + "' cannot be written: " + Await.reason(e), e);
+        }
+    }
+}

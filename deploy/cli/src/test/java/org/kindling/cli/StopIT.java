@@ -1,0 +1,104 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kindling stop}, and the start of a stopped peer without any option. */
+@Tag("processes")
+final class StopIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void peerStartsAgainWithoutOptions() throws Exception {
+        Path data = folder.resolve("kindling/peer");
+        createNetwork();
+        JsonNode first;
+        try (Kindling peer = Kindling.start(
+                folder, "peer", "--network", "v", "--validator", "v/validator-1.wallet", "--remember", "--json")) {
+            first = peer.ready();
+
+            assertThat(Kindling.ask(folder, "stop", "--json").path("wasRunning").asBoolean())
+                    .isTrue();
+            assertThat(peer.end().exitCode()).isZero();
+        }
+        assertThat(stop(data).out()).contains("nothing is running");
+        Files.createFile(data.resolve("stop.request"));
+
+        try (Kindling peer = Kindling.start(folder, "peer", "--json")) {
+            JsonNode again = peer.ready();
+
+            assertThat(again.path("validator").path("key"))
+                    .isEqualTo(first.path("validator").path("key"));
+            assertThat(Kindling.ask(folder, "status", "--json").path("node")).isEqualTo(first.path("node"));
+        }
+    }
+
+    /** As for a peer in a container, whose number is that of another process outside. */
+    @Test
+    void processWithTheNumberInTheLockIsLeftAlone() throws Exception {
+        createNetwork();
+        try (Kindling meant = Kindling.start(folder, "peer", "--network", "v", "--data", "a", "--json");
+                Kindling other = Kindling.start(folder, "peer", "--network", "v", "--data", "b", "--json")) {
+            meant.ready();
+            other.ready();
+            Files.writeString(folder.resolve("a/lock"), Long.toString(other.pid()));
+
+            CommandOutput output = stop(folder.resolve("a"));
+
+            assertThat(output.exitCode()).as(output.err()).isZero();
+            assertThat(meant.end().exitCode()).isZero();
+            assertThat(Kindling.api(folder.resolve("b")).find("/livez")).isPresent();
+        }
+    }
+
+    @Test
+    void networkStopsOnlyAsAWhole() throws Exception {
+        try (Kindling up = Kindling.start(folder, "up", "--peers", "2", "--data", "net", "--json")) {
+            up.ready();
+
+            CommandOutput part = stop(folder.resolve("net/peer-2"));
+            assertThat(part.exitCode()).isEqualTo(ExitCode.REFUSED.code());
+            assertThat(part.err()).contains("kindling stop --data " + folder.resolve("net"));
+
+            assertThat(stop(folder.resolve("net")).exitCode()).isZero();
+            assertThat(up.end().exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void trackerStops() throws Exception {
+        try (Kindling tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--data", "t", "--json")) {
+            tracker.ready();
+
+            assertThat(stop(folder.resolve("t")).exitCode()).isZero();
+            assertThat(tracker.end().exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void misspeltDirectoryIsAnError() {
+        assertThat(stop(folder.resolve("none")).exitCode()).isEqualTo(ExitCode.USAGE.code());
+    }
+
+    private void createNetwork() {
+        assertThat(CommandOutput.by(
+                                "network",
+                                "create",
+                                "v",
+                                "--out",
+                                folder.resolve("v").toString())
+                        .exitCode())
+                .isZero();
+    }
+
+    private static CommandOutput stop(Path data) {
+        return CommandOutput.by("stop", "--data", data.toString(), "--timeout", "200");
+    }
+}

@@ -3,6 +3,7 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,8 @@ import org.kindling.protocol.ledger.Address;
 final class WalletHistoryTest {
     private static final String ALICE =
             Address.of(NetworkFiles.devKey("any", 1).publicKey()).text("kd");
+    private static final String NETWORK = "{\"addressPrefix\":\"kd\"}";
+    private static final String HISTORY = "/v1/accounts/" + ALICE + "/history";
     private static final String LINES = "{\"lines\":["
             + "{\"height\":7,\"time\":\"2026-01-31T18:30:00Z\",\"block\":\"b7\",\"kind\":\"transaction\",\"id\":\"t7\","
             + "\"sent\":12,\"received\":0,\"to\":[\"kd1bob\",\"kd1carol\"]},"
@@ -25,8 +28,11 @@ final class WalletHistoryTest {
     }
 
     private static CommandOutput historyOf(String address, String... options) throws Exception {
-        Map<String, String> responses =
-                Map.of("/v1/network", "{\"addressPrefix\":\"kd\"}", "/v1/accounts/" + ALICE + "/history", LINES);
+        return from(Map.of("/v1/network", NETWORK, HISTORY, LINES), address, options);
+    }
+
+    private static CommandOutput from(Map<String, String> responses, String address, String... options)
+            throws Exception {
         try (CannedResponses peer = new CannedResponses(responses)) {
             List<String> line = new ArrayList<>(List.of("wallet", "history", address, "--api", peer.url()));
             line.addAll(List.of(options));
@@ -73,5 +79,36 @@ final class WalletHistoryTest {
             assertThat(output.err()).contains(invalid.getKey().replaceAll("=.*", ""), invalid.getValue());
         }
         assertThat(history("--since=2026-02-01", "--until=2026-01-31").err()).contains("--since is later than --until");
+    }
+
+    @Test
+    void textFromAPeerIsHarmlessInEveryFormat() throws Exception {
+        String lines =
+                "{\"lines\":[{\"height\":1,\"time\":\"t\",\"reference\":\"a\\u001b[2J\\u009b\\u202e\\nb;=c\\u200dd\"}]}";
+        Map<String, String> responses = Map.of("/v1/network", NETWORK, HISTORY, lines);
+
+        assertThat(from(responses, ALICE).out()).contains("a?[2J???b;=c\u200dd");
+        assertThat(from(responses, ALICE, "--csv").out()).contains(",\"a?[2J???b;=c\u200dd\"");
+        assertThat(from(responses, ALICE, "--json").out()).contains("a\\u001B[2J\\u009b\\u202e\\nb;=c\u200dd");
+    }
+
+    @Test
+    void filtersAreAppliedForAPeerThatIgnoresThem() throws Exception {
+        Map<String, String> responses = new HashMap<>(Map.of("/v1/network", NETWORK));
+        List<String> lines = new ArrayList<>();
+        for (int day = 5; day >= 1; day--) {
+            responses.put("/v1/blocks/b" + day, "{\"time\":\"2026-01-0" + day + "T12:00:00Z\"}");
+            lines.add("{\"height\":%d,\"block\":\"b%d\",\"kind\":\"%s\"}"
+                    .formatted(day, day, day == 3 ? "reward" : "transaction"));
+        }
+        responses.put(HISTORY, "{\"lines\":" + lines + "}");
+
+        CommandOutput output =
+                from(responses, ALICE, "--csv", "--kind=transaction", "--since=2026-01-02", "--until=2026-01-04");
+
+        assertThat(output.out().lines().skip(1))
+                .containsExactly(
+                        "4,transaction,,,,b4,2026-01-04T12:00:00Z,,,", "2,transaction,,,,b2,2026-01-02T12:00:00Z,,,");
+        assertThat(output.err()).contains("too old to tell senders, recipients and references");
     }
 }

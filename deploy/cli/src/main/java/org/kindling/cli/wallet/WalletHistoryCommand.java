@@ -1,23 +1,22 @@
 package org.kindling.cli.wallet;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.CommandFailed;
 import org.kindling.cli.Csv;
+import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.option.Count;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.PeriodOption;
-import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.cli.option.WaitOption;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.protocol.Slug;
 import picocli.CommandLine.Command;
@@ -37,7 +36,9 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet history alice.wallet --data me --all --csv > payments.csv"
         })
 final class WalletHistoryCommand implements Runnable {
-    private static final int PAGE_LINES_MAX = 100;
+    /** Enough for the index to follow the latest blocks. */
+    private static final Duration INDEX_TIMEOUT = Duration.ofSeconds(5);
+
     private static final List<String> CSV_COLUMNS =
             List.of("height", "kind", "received", "sent", "id", "block", "time", "from", "to", "reference");
     private static final List<String> TABLE_COLUMNS =
@@ -87,10 +88,15 @@ final class WalletHistoryCommand implements Runnable {
     @Override
     public void run() {
         period.check();
-        JsonNode history = peer.ask(client -> read(
-                client,
-                "/v1/accounts/" + WalletCommand.addressOf(wallet, client.read("/v1/network")) + "/history",
-                isAll ? Integer.MAX_VALUE : count));
+        String path = "/v1/accounts/" + WalletCommand.addressOf(wallet, peer.ask(client -> client.read("/v1/network")))
+                + "/history";
+        requireIndexed(path);
+        JsonNode history =
+                peer.ask(new History(path, isAll ? Integer.MAX_VALUE : count, Optional.ofNullable(kind), period)::read);
+        if (history.has("omitted")) {
+            printer.message("warning: this peer is too old to tell senders, recipients and references; update it, or"
+                    + " ask another peer");
+        }
         if (printer.isJson()) {
             printer.json(history);
         } else if (isCsv) {
@@ -109,32 +115,23 @@ final class WalletHistoryCommand implements Runnable {
         }
     }
 
-    /** As many pages as contain this number of lines, as one object. */
-    private ObjectNode read(ApiClient client, String path, int wanted) throws IOException {
-        String query = path + "?count=" + Math.min(wanted, PAGE_LINES_MAX) + filter();
-        ObjectNode whole = (ObjectNode) client.read(query);
-        ArrayNode lines = (ArrayNode) whole.path("lines");
-        while (whole.has("next") && lines.size() < wanted) {
-            String next = whole.remove("next").asText();
-            JsonNode page = client.read(query + "&before=" + next);
-            for (JsonNode line : page.path("lines")) {
-                lines.add(line);
-            }
-            if (page.has("next")) {
-                whole.set("next", page.path("next"));
-            }
+    /** Rationale: peers of earlier releases answer with the lines that they have indexed so far. */
+    private void requireIndexed(String path) {
+        long head = peer.ask(client -> client.find("/v1/head"))
+                .map(block -> block.path("height").asLong())
+                .orElse(0L);
+        LongSupplier indexed = () -> peer.ask(client -> client.read(path + "?count=1"))
+                .path("indexedTo")
+                .asLong();
+        if (WaitOption.within(
+                        INDEX_TIMEOUT, () -> Optional.of(indexed.getAsLong()).filter(height -> height >= head))
+                .isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.NOT_READY,
+                            "the peer has indexed " + indexed.getAsLong() + " of " + head
+                                    + " blocks, so the history would be incomplete; try again later")
+                    .because("index-behind");
         }
-        return whole;
-    }
-
-    private String filter() {
-        StringBuilder filter = new StringBuilder();
-        if (kind != null) {
-            filter.append("&kind=").append(Slug.of(kind));
-        }
-        period.since().ifPresent(time -> filter.append("&since=").append(URLEncoder.encode(time.toString(), UTF_8)));
-        period.until().ifPresent(time -> filter.append("&until=").append(URLEncoder.encode(time.toString(), UTF_8)));
-        return filter.toString();
     }
 
     private static List<String> row(JsonNode line, boolean hasReferences) {

@@ -63,7 +63,7 @@ public final class Printer {
     }
 
     public void line(String text) {
-        print(text);
+        print(Printable.lines(text));
     }
 
     /** Prints the text as a QR code. */

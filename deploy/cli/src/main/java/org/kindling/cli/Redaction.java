@@ -4,6 +4,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.protocol.Printable;
+import org.kindling.protocol.identity.Capsule;
 
 /**
  * Makes an error message safe to show and to log, although it may repeat any argument.
@@ -35,7 +36,8 @@ public final class Redaction {
     }
 
     private static boolean isSecret(String message, MatchResult found) {
-        return (found.start() > 0 && message.charAt(found.start() - 1) == ':')
+        return message.regionMatches(
+                        true, found.start() - Capsule.SCHEME.length(), Capsule.SCHEME, 0, Capsule.SCHEME.length())
                 || MIXED_CASE.matcher(found.group()).results().count() >= CASE_CHANGES_MIN;
     }
 }

@@ -86,7 +86,7 @@ final class InvalidInputTest {
             "peers anchor --wallet w"
         };
         for (String change : changes) {
-            assertThat(usageError(change + " --api " + UNREACHABLE + " --token-file no-such-token")
+            assertThat(usageError(change + " --api " + UNREACHABLE + " --token-file ./no-such-token")
                             .err())
                     .as(change)
                     .contains(change.contains("anchor") ? "'w'" : "no-such-token");
@@ -178,7 +178,7 @@ final class InvalidInputTest {
 
         assertThat(usageError("wallet send no-wallet --record " + film + " --api " + UNREACHABLE)
                         .err())
-                .contains(((3L << 30) + 1) + " bytes", "1 to 61440", "--notarise");
+                .contains(((3L << 30) + 1) + " bytes", "1 to 61440", "--notarize");
         assertThat(usageError("wallet sign no-wallet --record " + empty + " --network v --nonce 0")
                         .err())
                 .contains(" 0 bytes", "1 to 61440");

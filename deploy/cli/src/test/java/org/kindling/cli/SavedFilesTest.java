@@ -2,11 +2,13 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,14 +16,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.network.RecoveryStatement;
+import org.kindling.cli.node.SecretFile;
 import org.kindling.cli.option.ClusterOption;
+import org.kindling.cli.peer.Invitation;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.peer.shell.disk.PrivateFiles;
+import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Recovery;
@@ -34,6 +41,7 @@ final class SavedFilesTest {
     private enum Saved {
         MARK(StandardCharsets.UTF_8, "\uFEFF", "\r\n", ""),
         UTF_16(StandardCharsets.UTF_16LE, "\uFEFF", "\r\n", ""),
+        UTF_16_BIG_ENDIAN(StandardCharsets.UTF_16BE, "\uFEFF", "\n", ""),
         CR(StandardCharsets.UTF_8, "", "\r", ""),
         BLANKS(StandardCharsets.UTF_8, "", " \t\n", ""),
         EMPTY_LINES(StandardCharsets.UTF_8, "\n", "\n", "\n \n");
@@ -83,11 +91,10 @@ final class SavedFilesTest {
     }
 
     @Test
-    void walletInUpperCase() throws Exception {
+    void walletInUpperCaseAndWrapped() throws Exception {
         String address = output("wallet", "address", wallet.toString());
-        String[] fields = Files.readString(wallet).split(" ", 2);
-
-        Files.writeString(wallet, fields[0] + " " + fields[1].toUpperCase(Locale.ROOT));
+        Files.writeString(
+                wallet, Files.readString(wallet).toUpperCase(Locale.ROOT).replace(" ", "\u00a0\r\n"));
 
         assertThat(output("wallet", "address", wallet.toString())).isEqualTo(address);
     }
@@ -165,6 +172,111 @@ final class SavedFilesTest {
         saved.again(statement);
 
         assertThat(RecoveryStatement.read(statement)).isEqualTo(signed);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void recoveryWords(Saved saved) throws Exception {
+        CommandOutput created =
+                CommandOutput.by("wallet", "new", folder.resolve("new").toString(), "--words");
+        Path words = Files.writeString(folder.resolve("words"), created.err().toUpperCase(Locale.ROOT));
+
+        saved.again(words);
+
+        assertThat(output("wallet", "restore", folder.resolve("again").toString(), "--words-file", words.toString()))
+                .isEqualTo(created.out());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void passphrase(Saved saved) throws Exception {
+        Path passphrase = Files.writeString(folder.resolve("passphrase"), "тайный пароль\n");
+
+        saved.again(passphrase);
+
+        assertThat(SecretFile.text(passphrase, TextFile.VALUE_BYTES_MAX, "--passphrase-file", ExitCode.FAILED)
+                        .strip())
+                .isEqualTo("тайный пароль");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void invitation(Saved saved) throws Exception {
+        Capsule capsule = MailedTextTest.capsule(1);
+        Path file = Files.writeString(folder.resolve("invitation"), capsule.text() + "\n");
+
+        saved.again(file);
+
+        assertThat(Invitation.read(file.toString())).isEqualTo(capsule);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void longList(Saved saved) throws Exception {
+        Path file = Files.writeString(folder.resolve("blocklist"), "one\ntwo # zwölf\n");
+        saved.again(file);
+        List<String> lines = new ArrayList<>();
+
+        TextFile.forEachLine(file, 1_024, (line, number) -> lines.add(number + line));
+
+        int first = saved == Saved.EMPTY_LINES ? 2 : 1;
+        assertThat(lines).contains(first + "one", (first + 1) + "two # zwölf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "wallet address BIG",
+                "wallet submit BIG",
+                "wallet restore NEW --words-file BIG",
+                "wallet new NEW --passphrase-file BIG",
+                "wallet sign WALLET --notarize WALLET --nonce 0 --network BIG",
+                "invite approve BIG --admin-key WALLET",
+                "tracker networks --admin 127.0.0.1:1 --token-file BIG",
+                "tracker --listen 127.0.0.1:0 --cluster 127.0.0.1 --cluster-secret BIG",
+                "tracker --listen 127.0.0.1:0 --blocklist BIG",
+                "compare BIG"
+            })
+    void aHugeFileIsRefusedInOneSentence(String line) throws Exception {
+        Path big = folder.resolve("big.iso");
+        try (RandomAccessFile sparse = new RandomAccessFile(big.toFile(), "rw")) {
+            sparse.setLength(3L << 30);
+        }
+
+        CommandOutput output = run(line.replace("BIG", big.toString()));
+
+        assertThat(output.exitCode()).isNotZero();
+        assertThat(output.err()).contains("big.iso", "it is longer than").hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "wallet restore NEW --words-file hunter2",
+                "wallet restore NEW hunter2 hunter2",
+                "wallet new NEW --passphrase-file hunter2",
+                "wallet passphrase WALLET --new-passphrase-file hunter2",
+                "tracker networks --admin 127.0.0.1:1 --token-file hunter2",
+                "tracker --listen 127.0.0.1:0 --cluster 127.0.0.1 --cluster-secret hunter2"
+            })
+    void aSecretInThePlaceOfItsFileIsNotRepeated(String line) {
+        CommandOutput output = run(line);
+
+        assertThat(output.exitCode()).isNotZero();
+        assertThat(output.err()).contains("file").doesNotContain("hunter2");
+    }
+
+    @Test
+    void aWalletIsNeverSentAsAToken() {
+        assertThat(run("tracker networks --admin 127.0.0.1:1 --token-file WALLET")
+                        .err())
+                .contains("contains no token; nothing was sent");
+    }
+
+    private CommandOutput run(String line) {
+        return CommandOutput.by(line.replace("NEW", folder.resolve("new").toString())
+                .replace("WALLET", wallet.toString())
+                .split(" ", -1));
     }
 
     private static String output(String... line) {

@@ -95,7 +95,9 @@ public final class IdentityReader {
             return Base64.getUrlDecoder().decode(text);
         } catch (IllegalArgumentException e) {
             throw new MalformedException(
-                    Fault.UNREADABLE, "the capsule contains characters that are not URL-safe Base64", e);
+                    Fault.UNREADABLE,
+                    "the capsule is not URL-safe Base64: it is truncated or mistyped, copy it again",
+                    e);
         }
     }
 

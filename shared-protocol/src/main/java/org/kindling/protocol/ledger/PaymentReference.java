@@ -18,7 +18,7 @@ import org.kindling.protocol.crypto.Hash;
  * their networks.
  *
  * @param payment id of the transaction with the transfer
- * @param text one line of printable text
+ * @param text one line in any script; see {@link Printable#line}
  */
 public record PaymentReference(Hash payment, String text) {
     /** The longest text, in Unicode code points. */
@@ -31,15 +31,14 @@ public record PaymentReference(Hash payment, String text) {
 
     public PaymentReference {
         int characters = text.codePointCount(0, text.length());
-        Check.argument(!text.isBlank(), "a reference without text");
+        Check.argument(!text.isBlank() && !text.matches("[\\p{Cf} ]+"), "a reference without text");
         Check.argument(
                 characters <= CHARACTERS_MAX,
                 "a reference has at most %s characters, not %s",
                 CHARACTERS_MAX,
                 characters);
         Check.argument(
-                Printable.isPrintable(text),
-                "a reference has no line breaks, control characters or invisible characters");
+                Printable.isLine(text), "a reference has no line breaks, control characters or invisible characters");
     }
 
     /** The payload that stores this reference in the ledger. */

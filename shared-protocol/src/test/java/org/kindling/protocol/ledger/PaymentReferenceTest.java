@@ -15,7 +15,13 @@ final class PaymentReferenceTest {
 
     @Test
     void aReferenceSurvivesARoundTripThroughTheLedger() {
-        for (String text : List.of("Fee class 5b", "Beiträge für März: 12 €", "会費", "🏫".repeat(140))) {
+        for (String text : List.of(
+                "Fee class 5b",
+                "Beiträge für März: 12 €",
+                "会費",
+                "می\u200cخواهم",
+                "\ud83d\udc69\u200d\ud83c\udfeb",
+                "🏫".repeat(140))) {
             PaymentReference reference = new PaymentReference(PAYMENT, text);
 
             assertThat(PaymentReference.in(Samples.signed(1, reference.inscription())))
@@ -32,7 +38,8 @@ final class PaymentReferenceTest {
 
     @Test
     void onlyOneLineOfPrintableTextIsAccepted() {
-        for (String text : List.of("", "  ", "a\nb", "a\tb", "a\u001b[31mb", "a\u202eb", "\ud800", "x".repeat(141))) {
+        for (String text :
+                List.of("", "  ", "\u200d", "a\nb", "a\tb", "a\u001b[31mb", "a\u202eb", "\ud800", "x".repeat(141))) {
             assertThatThrownBy(() -> new PaymentReference(PAYMENT, text))
                     .as(text)
                     .isInstanceOf(IllegalArgumentException.class)

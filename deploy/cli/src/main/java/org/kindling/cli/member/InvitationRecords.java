@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.cli.NewFile;
 import org.kindling.peer.shell.disk.FileAccess;
+import org.kindling.peer.shell.disk.TextFile;
 
 /**
  * The invitations that were created or approved with one data directory, one JSON object a line, without secrets.
@@ -25,6 +25,9 @@ import org.kindling.peer.shell.disk.FileAccess;
 record InvitationRecords(Path file) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** About 50,000 invitations. */
+    private static final int BYTES_MAX = 16 << 20;
+
     static InvitationRecords in(Path data) {
         return new InvitationRecords(data.resolve("invitations.jsonl"));
     }
@@ -32,7 +35,9 @@ record InvitationRecords(Path file) {
     /** Oldest first; an invitation has another line for each approval. */
     List<KnownInvitation> read() throws IOException {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            // Not decoded strictly, because a crash may have cut a line within a character.
+            byte[] content = TextFile.bytes(file, BYTES_MAX);
+            return TextFile.decodeLeniently(content)
                     .lines()
                     .flatMap(line -> parse(line).stream())
                     .toList();

@@ -10,6 +10,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.option.Count;
 import org.kindling.cli.option.Durations;
+import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.peer.shell.disk.SpecFile;
 import org.kindling.protocol.MalformedException;
@@ -19,6 +20,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -86,6 +88,7 @@ final class InviteCreateCommand implements Runnable {
             names = "--name",
             defaultValue = "",
             paramLabel = "NAME",
+            converter = LedgerText.class,
             description = "Name of the new member; all members can read it.")
     private String name;
 
@@ -116,7 +119,7 @@ final class InviteCreateCommand implements Runnable {
         long blocks = 1 + lifetime.toMillis() / spec.blockIntervalMillis();
         try {
             Height last = Height.of(head.path("height").asLong() + blocks);
-            return new Grant.Content(spec.id(), invitation.publicKey(), role, uses, last, name.strip());
+            return new Grant.Content(spec.id(), invitation.publicKey(), role, uses, last, MemberName.stored(name));
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "--name: " + e.getMessage(), e);
         }

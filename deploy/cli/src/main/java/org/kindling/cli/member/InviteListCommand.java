@@ -41,11 +41,16 @@ final class InviteListCommand implements Runnable {
     @Override
     public void run() {
         Roster roster = Roster.of(peer, printer);
+        if (!roster.isComplete()) {
+            printer.message(
+                    "warning: this peer is too old to list used invitations, so only those of this data directory"
+                            + " are shown; update it, or ask another peer");
+        }
         List<KnownInvitation> listed = roster.invitations().stream()
                 .filter(invitation -> areAllListed || roster.state(invitation).isPending())
                 .toList();
         if (printer.isJson()) {
-            ObjectNode answer = JsonNodeFactory.instance.objectNode();
+            ObjectNode answer = JsonNodeFactory.instance.objectNode().put("isComplete", roster.isComplete());
             ArrayNode shapes = answer.putArray("invitations");
             listed.forEach(invitation -> shapes.add(json(roster, invitation)));
             printer.json(answer);

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.membership.Grant;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 
 /**
@@ -44,7 +44,7 @@ record KnownInvitation(
                 content.role(),
                 content.uses(),
                 content.last().value(),
-                content.name(),
+                MemberName.shown(content.name()),
                 grant.approvals().stream().map(Recovery.Approval::operator).toList());
     }
 
@@ -60,7 +60,7 @@ record KnownInvitation(
                             role,
                             shape.path("uses").asInt(),
                             shape.path("lastHeight").asLong(),
-                            Printable.of(shape.path("name").asText(), Grant.NAME_BYTES_MAX),
+                            MemberName.shown(shape.path("name").asText()),
                             approvedBy));
         } catch (IllegalArgumentException notAKey) {
             return Optional.empty();

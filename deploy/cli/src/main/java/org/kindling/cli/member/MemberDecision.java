@@ -6,9 +6,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
+import org.kindling.cli.MailedText;
 import org.kindling.cli.Printer;
 import org.kindling.cli.option.Count;
 import org.kindling.cli.option.FeeOption;
@@ -240,25 +240,23 @@ final class MemberDecision {
     }
 
     private static MemberChange parse(String text) {
-        try {
-            String encoded = text.strip().replaceAll("\\s", "");
-            if (encoded.startsWith(SCHEME)) {
-                MemberChange change =
-                        MembershipCodec.change(Base64.getUrlDecoder().decode(encoded.substring(SCHEME.length())));
-                if (change.isTrulySigned(SignatureRule.best())) {
-                    return change;
-                }
-            }
-            throw damaged(null);
-        } catch (MalformedException | IllegalArgumentException e) {
-            throw damaged(e);
+        List<MemberChange> changes = new MailedText(text).values(SCHEME, MemberDecision::signed);
+        if (changes.size() == 1) {
+            return changes.get(0);
         }
+        throw new CommandFailed(
+                ExitCode.REFUSED,
+                changes.isEmpty()
+                        ? "this is no decision of 'kindling member', or it is truncated; ask its sender for a new copy"
+                        : "the text has " + changes.size() + " different decisions; copy only one of them");
     }
 
-    private static CommandFailed damaged(@Nullable Exception cause) {
-        return new CommandFailed(
-                ExitCode.REFUSED,
-                "this is no decision of 'kindling member', or it is truncated; ask its sender for a new copy",
-                cause);
+    private static Optional<MemberChange> signed(String text) {
+        try {
+            return Optional.of(MembershipCodec.change(Base64.getUrlDecoder().decode(text.substring(SCHEME.length()))))
+                    .filter(change -> change.isTrulySigned(SignatureRule.best()));
+        } catch (MalformedException | IllegalArgumentException incomplete) {
+            return Optional.empty();
+        }
     }
 }

@@ -35,6 +35,10 @@ final class MemberListCommand implements Runnable {
     @Override
     public void run() {
         Roster roster = Roster.of(peer, printer);
+        if (!roster.isComplete()) {
+            printer.message("warning: this peer is too old to tell when it saw the members, where their validators run"
+                    + " and which decisions wait; update it, or ask another peer");
+        }
         if (printer.isJson()) {
             printer.json(roster.answer());
             return;

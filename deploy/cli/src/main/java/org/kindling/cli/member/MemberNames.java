@@ -16,14 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
+import org.kindling.cli.Redaction;
 import org.kindling.cli.peer.Invitation;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.peer.shell.disk.NodeKeyFile;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.membership.Grant;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 
 /** Finds the key that the argument of a command names. */
@@ -54,8 +55,8 @@ final class MemberNames {
 
     /** The key; it may be unknown to the roster if the text is a whole key or names a file. */
     PublicKey resolve(String argument) {
-        String text = argument.strip();
-        if (text.startsWith(Capsule.SCHEME)) {
+        String text = Printable.typed(argument);
+        if (Invitation.isText(text)) {
             return invited(Invitation.invitationIn(text).grant());
         }
         if (isKey(text)) {
@@ -82,11 +83,11 @@ final class MemberNames {
             return List.of();
         }
         List<PublicKey> members = roster.members().stream()
-                .filter(key -> roster.name(key).equalsIgnoreCase(name))
+                .filter(key -> MemberName.isSame(roster.name(key), name))
                 .toList();
         List<PublicKey> present = present(members);
         List<KnownInvitation> invitations = roster.invitations().stream()
-                .filter(invitation -> invitation.name().equalsIgnoreCase(name))
+                .filter(invitation -> MemberName.isSame(invitation.name(), name))
                 .toList();
         List<PublicKey> current = new ArrayList<>(present);
         invitations.stream()
@@ -233,6 +234,6 @@ final class MemberNames {
     }
 
     private static String quoted(String text) {
-        return "'" + Printable.of(text, SHOWN_CHARACTERS_MAX) + "'";
+        return "'" + Printable.of(Redaction.of(text), SHOWN_CHARACTERS_MAX) + "'";
     }
 }

@@ -20,12 +20,11 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.member.KnownInvitation.State;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.membership.Grant;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 
 /** The members, invitations and waiting decisions of a network, as one peer and its data directory know them. */
@@ -86,6 +85,11 @@ final class Roster {
                 invitation.key(), invitation, (known, other) -> approvals(known) > approvals(other) ? known : other);
     }
 
+    /** Whether the peer tells used invitations, waiting decisions, origins and contacts; an earlier release does not. */
+    boolean isComplete() {
+        return answer.has("invitations");
+    }
+
     JsonNode answer() {
         return answer;
     }
@@ -129,7 +133,7 @@ final class Roster {
 
     /** The name on the invitation with which it joined; may be empty. */
     String name(PublicKey key) {
-        return Printable.of(entry(key).path("name").asText(), Grant.NAME_BYTES_MAX);
+        return MemberName.shown(entry(key).path("name").asText());
     }
 
     /** The time since a key was last seen; empty if it never was. */

@@ -14,6 +14,7 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.node.Await;
+import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
@@ -112,7 +113,9 @@ public final class NetworkFiles {
     public static NetworkSpec read(Path path) {
         Path file = Files.isDirectory(path) ? path.resolve(SPEC_FILE) : path;
         try {
-            return LedgerReader.networkSpec(Files.readAllBytes(file));
+            return LedgerReader.networkSpec(TextFile.bytes(file, LedgerReader.SPEC_BYTES_MAX));
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(ExitCode.REFUSED, "'" + file + "' is not a network spec: " + e.getMessage(), e);
         } catch (IOException e) {
             String what = e instanceof NoSuchFileException
                     ? "'; create one with: kindling network create NAME --out DIR"

@@ -8,17 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.node.SecretFile;
 import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.tracker.cluster.ClusterOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /** Options of a tracker that shares its directory with other trackers. */
 public final class ClusterOption {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterOption.class);
     private static final int SECRET_BYTES_MAX = 4_096;
 
     @Option(
@@ -83,10 +86,12 @@ public final class ClusterOption {
     private static Bytes read(Path file) {
         byte[] content;
         try {
-            content = normalised(Files.readAllBytes(file));
-            SecretFile.requirePrivate(file);
+            content = normalised(SecretFile.bytes(file, TextFile.VALUE_BYTES_MAX));
+            if (Files.exists(file)) {
+                SecretFile.requirePrivate(file);
+            }
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "cannot read --cluster-secret: " + Await.reason(e), e);
+            throw SecretFile.unreadable(file, "--cluster-secret", ExitCode.USAGE, e);
         }
         int from = 0;
         int to = content.length;
@@ -113,6 +118,11 @@ public final class ClusterOption {
             boolean isWritten = text.codePoints()
                     .allMatch(character -> Character.isWhitespace(character)
                             || (Character.isDefined(character) && !Character.isISOControl(character)));
+            if (isWritten && !Printable.typed(text).equals(text.strip())) {
+                // The secret stays as it is, because trackers of earlier releases in the same cluster use these bytes.
+                LOG.warn("--cluster-secret has invisible characters or letters with separate accents; copy its file to"
+                        + " the other hosts, because typing it there gives another secret");
+            }
             return isWritten ? text.getBytes(StandardCharsets.UTF_8) : content;
         } catch (TextFile.NotText binary) {
             return content;

@@ -1,8 +1,14 @@
 package org.kindling.cli.option;
 
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.CommandFailed;
+import org.kindling.cli.ExitCode;
+import org.kindling.cli.node.SecretFile;
+import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.protocol.Printable;
 import picocli.CommandLine.Option;
 
 /** {@code --token-file}: authorises changes to a peer whose data directory is on another machine. */
@@ -13,7 +19,30 @@ public final class TokenOption {
             description = "With --api: file that contains the API token, such as a copy of the peer's api.token.")
     private @Nullable Path file;
 
+    /** Rationale: a descriptor can be read only once, and a command may make several changes. */
+    private @Nullable String token;
+
     Optional<Path> file() {
         return Optional.ofNullable(file);
+    }
+
+    /** The token in the file; empty if no file is named. */
+    Optional<String> token() {
+        if (token == null && file != null) {
+            token = read(file);
+        }
+        return Optional.ofNullable(token);
+    }
+
+    /** Refuses a file with more than one word. Rationale: it may be a wallet, and would be sent to the API. */
+    static String read(Path file) {
+        String token = Printable.typed(SecretFile.text(file, TextFile.VALUE_BYTES_MAX, "--token-file", ExitCode.USAGE));
+        if (!token.matches("[0-9A-Za-z_-]+")) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "--token-file is '" + file + "', which contains no token; nothing was sent; name a copy of a peer's"
+                            + " api.token or of a tracker's admin.token");
+        }
+        return token.toLowerCase(Locale.ROOT);
     }
 }

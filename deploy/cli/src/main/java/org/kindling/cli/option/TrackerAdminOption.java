@@ -12,7 +12,6 @@ import org.kindling.cli.peer.PeerFolderProbe;
 import org.kindling.cli.tracker.TrackerAdministration;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.peer.shell.api.JsonClient;
-import org.kindling.peer.shell.disk.BearerToken;
 import org.kindling.peer.shell.disk.FolderLock;
 import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.tracker.gate.HostNames;
@@ -46,6 +45,9 @@ public final class TrackerAdminOption {
             description = "With --admin: file that contains the token, such as a copy of the tracker's admin.token.")
     private @Nullable Path tokenFile;
 
+    /** Content of that file, which may be a descriptor that can be read only once. */
+    private @Nullable String token;
+
     /** A query to the admin API of a tracker. */
     public interface Question<T> {
         public T ask(JsonClient client) throws IOException;
@@ -76,14 +78,14 @@ public final class TrackerAdminOption {
                     "no tracker given; name its data directory with --data DIR, or its admin API with --admin HOST:PORT");
         }
         PeerFolderProbe.rejectFile(data);
-        String token = read(
+        String stored = read(
                         data,
                         TrackerAdministration.TOKEN_FILE,
                         "is '" + data + "' the data directory of a running tracker?")
                 .toLowerCase(Locale.ROOT);
         requireRunning(data);
         String url = read(data, TrackerAdministration.URL_FILE, "the tracker is still starting; try again");
-        return new JsonClient(url, token, TRACKER);
+        return new JsonClient(url, stored, TRACKER);
     }
 
     /**
@@ -109,12 +111,10 @@ public final class TrackerAdminOption {
             throw new CommandFailed(
                     ExitCode.USAGE, "the admin API needs a token; name a file that contains it with --token-file FILE");
         }
-        try {
-            return BearerToken.copied(tokenFile);
-        } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--token-file is '" + tokenFile + "', which cannot be read: " + Await.reason(e), e);
+        if (token == null) {
+            token = TokenOption.read(tokenFile);
         }
+        return token;
     }
 
     private static String read(Path folder, String name, String ifMissing) {

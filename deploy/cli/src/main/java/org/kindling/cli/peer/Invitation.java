@@ -3,12 +3,17 @@ package org.kindling.cli.peer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
+import org.kindling.cli.MailedText;
+import org.kindling.cli.Redaction;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.node.SecretFile;
 import org.kindling.cli.option.InvalidOption;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.TextFile;
@@ -17,42 +22,69 @@ import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.IdentityReader;
 
-/** Reads the value of {@code --join}: a capsule, or a file that contains a capsule or a capsule file. */
+/** Reads the value of {@code --join}: a capsule, also within the text of a mail, a file with such text, or a capsule file. */
 public final class Invitation {
     private static final String ONLY_HERE =
             "the invitation works on this machine only; to invite others, start the peer with --listen at an address they"
                     + " can reach, or add --advertise HOST:PORT";
 
-    /** Programs that send mail break long lines. */
-    private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+    /** Holds the largest capsule file, and a mail with an invitation. */
+    private static final int FILE_BYTES_MAX = 1 << 20;
 
     private Invitation() {}
 
+    /** Whether an argument is meant as a capsule itself, and not as a file or a name. */
+    public static boolean isText(String argument) {
+        return new MailedText(argument).mentions(Capsule.SCHEME) && !isFile(argument);
+    }
+
     static PeerOptions accept(PeerOptions options, String text) {
-        if (text.strip().startsWith(Capsule.SCHEME)) {
+        if (isText(text)) {
             return options.invitedBy(capsule(text, "invalid capsule"));
         }
+        // A double click selects a capsule without its scheme.
+        List<Capsule> bare = capsules(Capsule.SCHEME + text);
+        if (bare.size() == 1) {
+            return options.invitedBy(bare.get(0));
+        }
         try {
-            byte[] content = Files.readAllBytes(Path.of(text));
-            Optional<String> capsule = text(content);
-            return capsule.isPresent()
-                    ? options.invitedBy(capsule(capsule.get(), "invalid capsule in '" + text + "'"))
-                    : options.invitedBy(IdentityReader.capsuleFile(content));
+            return acceptFile(options, SecretFile.bytes(Path.of(text), FILE_BYTES_MAX), text);
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED, "'" + text + "' does not contain a capsule: " + e.getMessage(), e);
+        } catch (AccessDeniedException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' cannot be read: " + Await.reason(e), e);
+        } catch (IOException | InvalidPathException e) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "'" + Redaction.of(text) + "' is neither a capsule (which starts with '" + Capsule.SCHEME
+                            + "') nor a readable file");
+        }
+    }
+
+    private static PeerOptions acceptFile(PeerOptions options, byte[] content, String name) {
+        try {
+            return options.invitedBy(IdentityReader.capsuleFile(content));
         } catch (MalformedException e) {
+            // The other text of a mail may be in any encoding.
+            String text = TextFile.decodeLeniently(content);
+            if (new MailedText(text).mentions(Capsule.SCHEME)) {
+                return options.invitedBy(capsule(text, "invalid capsule in '" + name + "'"));
+            }
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "'" + text
+                    "'" + name
                             + "' does not contain a capsule; create one on a running peer with: kindling capsule --data DIR"
                             + " or, in a private network, with: kindling invite create",
                     e);
-        } catch (AccessDeniedException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' cannot be read: " + Await.reason(e), e);
-        } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "'" + text + "' is neither a capsule (which starts with '" + Capsule.SCHEME
-                            + "') nor a readable file",
-                    e);
+        }
+    }
+
+    private static boolean isFile(String text) {
+        try {
+            return Files.exists(Path.of(text));
+        } catch (InvalidPathException noPath) {
+            return false;
         }
     }
 
@@ -68,15 +100,6 @@ public final class Invitation {
                 .orElseThrow(() -> new CommandFailed(ExitCode.REFUSED, "this capsule contains no invitation"));
     }
 
-    /** The capsule in a text file; empty if this is the content of a capsule file, which is binary. */
-    private static Optional<String> text(byte[] content) {
-        try {
-            return Optional.of(TextFile.decode(content).strip()).filter(text -> text.startsWith(Capsule.SCHEME));
-        } catch (TextFile.NotText e) {
-            return Optional.empty();
-        }
-    }
-
     /** A warning if the capsule names nothing that another machine can reach, and is not empty. */
     public static Optional<String> warning(String capsule) {
         Capsule read = capsule(capsule, "invalid capsule");
@@ -88,10 +111,34 @@ public final class Invitation {
     }
 
     private static Capsule capsule(String text, String problem) {
+        List<Capsule> capsules = capsules(text);
+        if (capsules.size() > 1) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    problem + ": the text has " + capsules.size() + " different ones; copy only one of them");
+        }
+        if (capsules.size() == 1) {
+            return capsules.get(0);
+        }
+        // The parser says what is wrong with the longest candidate.
+        String longest = new MailedText(text)
+                .values(Capsule.SCHEME, Optional::of).stream()
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse("");
         try {
-            return Capsule.parse(WHITE_SPACE.matcher(text).replaceAll(""));
+            return Capsule.parse(longest);
         } catch (MalformedException e) {
             throw new CommandFailed(ExitCode.REFUSED, problem + ": " + InvalidOption.message(e), e);
         }
+    }
+
+    private static List<Capsule> capsules(String text) {
+        return new MailedText(text).values(Capsule.SCHEME, candidate -> {
+            try {
+                return Optional.of(Capsule.parse(candidate));
+            } catch (MalformedException incomplete) {
+                return Optional.empty();
+            }
+        });
     }
 }

@@ -1,21 +1,19 @@
 package org.kindling.cli.tracker;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.Count;
+import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.tracker.directory.BlockedTorrents;
 
@@ -23,12 +21,17 @@ import org.kindling.tracker.directory.BlockedTorrents;
  * The content of the files of {@code --blocklist}: one info-hash of 40 hexadecimal digits per line. What follows a
  * {@code #} is a comment.
  *
- * @param unread lines that are none of these, such as {@code list.txt:7}
+ * @param unread the first lines that are none of these, such as {@code list.txt:7}
+ * @param unreadCount the number of such lines
  */
-record Blocklist(BlockedTorrents torrents, List<String> unread) {
+record Blocklist(BlockedTorrents torrents, List<String> unread, int unreadCount) {
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{40}");
-    /** What editors on Windows put at the begin of UTF-8 text, read byte by byte. */
-    private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
+
+    /** Holds the longest list with a comment in each line. */
+    private static final int BYTES_MAX = 256 << 20;
+
+    /** Leaves room for lists that overlap. */
+    private static final int LINES_MAX = 3 * BlockedTorrents.ENTRIES_MAX;
 
     private static final int UNREAD_SHOWN_MAX = 10;
 
@@ -37,34 +40,37 @@ record Blocklist(BlockedTorrents torrents, List<String> unread) {
     }
 
     static Blocklist read(List<Path> files) {
-        List<InfoHash> torrents = new ArrayList<>();
-        List<String> unread = new ArrayList<>();
-        for (Path file : files) {
-            try (BufferedReader reader = Files.newBufferedReader(file, ISO_8859_1)) {
-                read(file, reader, torrents, unread);
-            } catch (IOException e) {
-                throw new CommandFailed(
-                        ExitCode.FAILED, "--blocklist '" + file + "' cannot be read: " + Await.reason(e), e);
-            }
-        }
+        Lines lines = new Lines();
         try {
-            return new Blocklist(BlockedTorrents.of(torrents), unread);
+            files.forEach(lines::read);
+            return new Blocklist(BlockedTorrents.of(lines.torrents), lines.unread, lines.unreadCount);
         } catch (IllegalArgumentException tooMany) {
             throw new CommandFailed(ExitCode.FAILED, "--blocklist: " + tooMany.getMessage(), tooMany);
         }
     }
 
-    private static void read(Path file, BufferedReader reader, List<InfoHash> torrents, List<String> unread)
-            throws IOException {
-        int number = 0;
-        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            number++;
-            String text = number == 1 && line.startsWith(BYTE_ORDER_MARK) ? line.substring(3) : line;
-            int comment = text.indexOf('#');
-            String entry = (comment < 0 ? text : text.substring(0, comment)).strip();
+    /** The lines of the files so far. */
+    private static final class Lines {
+        private final List<InfoHash> torrents = new ArrayList<>();
+        private final List<String> unread = new ArrayList<>();
+        private int unreadCount;
+
+        void read(Path file) {
+            try {
+                TextFile.forEachLine(file, BYTES_MAX, (line, number) -> add(line, file, number));
+            } catch (IOException e) {
+                throw new CommandFailed(
+                        ExitCode.FAILED, "--blocklist '" + file + "' cannot be read: " + Await.reason(e), e);
+            }
+        }
+
+        private void add(String line, Path file, int number) {
+            int comment = line.indexOf('#');
+            String entry = comment < 0 ? line : Printable.typed(line.substring(0, comment));
             if (HASH.matcher(entry).matches()) {
+                Check.argument(torrents.size() < LINES_MAX, "more than %s lines with an info-hash", LINES_MAX);
                 torrents.add(new InfoHash(Bytes.fromHex(entry.toLowerCase(Locale.ROOT))));
-            } else if (!entry.isEmpty()) {
+            } else if (!entry.isEmpty() && ++unreadCount <= UNREAD_SHOWN_MAX) {
                 unread.add(file.getFileName() + ":" + number);
             }
         }
@@ -76,9 +82,9 @@ record Blocklist(BlockedTorrents torrents, List<String> unread) {
         if (unread.isEmpty()) {
             return blocked;
         }
-        String shown = unread.stream().limit(UNREAD_SHOWN_MAX).collect(Collectors.joining(", "));
-        int more = unread.size() - UNREAD_SHOWN_MAX;
-        return blocked + "; ignored " + Count.of(unread.size(), "line")
+        String shown = String.join(", ", unread);
+        int more = unreadCount - UNREAD_SHOWN_MAX;
+        return blocked + "; ignored " + Count.of(unreadCount, "line")
                 + " without an info-hash of 40 hexadecimal digits: " + shown
                 + (more > 0 ? " and " + more + " more" : "");
     }

@@ -12,7 +12,6 @@ import org.kindling.cli.node.FileFailure;
 import org.kindling.cli.node.SecretFile;
 import org.kindling.peer.shell.disk.NewerFormat;
 import org.kindling.peer.shell.disk.NodeKeyFile;
-import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
 
 /** The node key of a peer, which can have a passphrase like a wallet. */
@@ -32,20 +31,18 @@ final class NodeKey {
         return NodeKeyFile.in(data).encrypted().isPresent();
     }
 
-    static KeyPair read(Path path, WalletFile.Passphrase passphrase) {
+    static KeyPair read(Path path, WalletFile.Decryption decryption) {
         NodeKeyFile file = new NodeKeyFile(path);
         requireUsable(path);
         Optional<KeyPair> plain = file.plain();
         if (plain.isPresent()) {
             return plain.get();
         }
-        EncryptedSeed encrypted = file.encrypted()
+        return file.encrypted()
+                .flatMap(seed -> Optional.of(decryption.open(path, seed))
+                        .filter(key -> key.publicKey().equals(seed.publicKey())))
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.REFUSED, "'" + path + "' is damaged; restore it from a backup of the data directory"));
-        return encrypted
-                .open(passphrase.of(path))
-                .filter(key -> key.publicKey().equals(encrypted.publicKey()))
-                .orElseThrow(() -> WalletFile.wrongPassphrase(path));
     }
 
     /** Replaces the file, which then has this passphrase, or none. A crash leaves the old or the new file. */

@@ -17,11 +17,15 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Builds and signs the next transaction of a wallet. */
 public final class OwnTransaction {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnTransaction.class);
+
     /** Peers refuse transactions that are valid for more than a million blocks; the peer may be a few blocks behind. */
-    private static final long LIFETIME_BLOCKS_MAX = 999_000;
+    static final long LIFETIME_BLOCKS_MAX = 999_000;
     /** For peers that do not tell the block interval. */
     private static final long LIFETIME_BLOCKS_UNKNOWN = 1_000;
 
@@ -53,6 +57,12 @@ public final class OwnTransaction {
      */
     public static OwnTransaction next(ApiClient client, KeyPair key, Duration validFor) throws IOException {
         JsonNode rules = client.read("/v1/network");
+        if (!rules.has("blockIntervalMillis")) {
+            LOG.warn(
+                    "this peer is too old to tell its block interval, so the transaction expires after {} blocks and"
+                            + " --valid-for has no effect",
+                    LIFETIME_BLOCKS_UNKNOWN);
+        }
         String owner =
                 Address.of(key.publicKey()).text(rules.path("addressPrefix").asText());
         return new OwnTransaction(
@@ -87,6 +97,11 @@ public final class OwnTransaction {
     /** The same transaction with another nonce, which may replace a waiting transaction or leave a gap. */
     OwnTransaction withNonce(long other) {
         return new OwnTransaction(rules, key, other, expiry);
+    }
+
+    /** The same transaction with another last block. */
+    OwnTransaction withExpiry(long height) {
+        return new OwnTransaction(rules, key, nonce, Height.of(height));
     }
 
     /** This transaction in the place of a waiting one: with an earlier expiry, or a higher fee if there are fees. */

@@ -1,43 +1,51 @@
 package org.kindling.cli.wallet;
 
-import java.io.Console;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
+import org.kindling.cli.Printer;
 import org.kindling.cli.node.SecretFile;
+import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code --passphrase-file}: opens encrypted wallets and node keys. A passphrase is never an argument, because other
  * users can read those.
  */
 public final class PassphraseOption {
+    /** Earlier releases accepted a file of this length as a passphrase. */
+    private static final int EXISTING_BYTES_MAX = 64 << 20;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "File with the passphrase of an encrypted wallet or node key; /dev/fd/3 is an open descriptor"
+            description = "File with the passphrase of an encrypted wallet or node key; - is standard input,"
+                    + " /dev/fd/3 an open descriptor"
                     + " (default: ask on the terminal).")
     private @Nullable Path file;
 
     /** Content of the file. Rationale: a descriptor can be read only once, and a peer may have two encrypted keys. */
-    private char @Nullable [] content;
+    private @Nullable Passphrase content;
 
     /** The key in this wallet; asks for the passphrase only if it is encrypted. */
     public KeyPair read(Path wallet) {
-        return WalletFile.read(wallet, this::passphrase);
+        return WalletFile.read(wallet, this::decrypt);
     }
 
     /** The key in this {@code node.key}; asks for the passphrase only if it is encrypted. */
     KeyPair readNodeKey(Path file) {
-        return NodeKey.read(file, this::passphrase);
+        return NodeKey.read(file, this::decrypt);
     }
 
     /** The key in this wallet, or the node key of the peer with this data directory. */
@@ -50,12 +58,36 @@ public final class PassphraseOption {
         return NodeKey.isEncrypted(data) ? Optional.of(readNodeKey(NodeKey.file(data))) : Optional.empty();
     }
 
-    private char[] passphrase(Path locked) {
+    private KeyPair decrypt(Path locked, EncryptedSeed seed) {
+        return passphrase(locked)
+                .open(seed, outdated -> warn(locked, outdated))
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.REFUSED,
+                        "the passphrase of '" + locked + "' is wrong; the file is intact, try again"));
+    }
+
+    private void warn(Path locked, Passphrase.Outdated outdated) {
+        String fault = switch (outdated) {
+            case SPELLING -> "with blanks around the passphrase or another encoding of its letters";
+            case LETTERS_LOST ->
+                "under a locale that lost all letters outside ASCII, so other words of the same length open it too";
+        };
+        new Printer(command)
+                .message("warning: '" + locked + "' was encrypted " + fault + "; set its passphrase anew, and replace"
+                        + " its copies: kindling wallet passphrase " + ShellWord.of(locked));
+    }
+
+    private Passphrase passphrase(Path locked) {
         if (file == null) {
-            return ask(locked);
+            Passphrase typed = Terminal.open("'" + locked + "' is encrypted", "--passphrase-file")
+                    .passphrase("Passphrase of " + locked + ": ");
+            if (typed.isEmpty()) {
+                throw new CommandFailed(ExitCode.REFUSED, "the passphrase is empty; nothing was changed");
+            }
+            return typed;
         }
         if (content == null) {
-            content = content(file);
+            content = content(file, EXISTING_BYTES_MAX, "--passphrase-file");
         }
         return content;
     }
@@ -63,53 +95,28 @@ public final class PassphraseOption {
     /** A passphrase for a new file, from the named file or typed twice. */
     static char[] choose(@Nullable Path from, String option) {
         if (from != null) {
-            return content(from);
+            return content(from, TextFile.VALUE_BYTES_MAX, option).forEncryption();
         }
-        Console console = console("a new passphrase is needed", option);
-        char[] first = prompt(console, "New passphrase: ");
-        if (!Arrays.equals(first, prompt(console, "The same again: "))) {
+        Terminal terminal = Terminal.open("a new passphrase is needed", option);
+        char[] first = terminal.passphrase("New passphrase: ").forEncryption();
+        if (terminal.losesCharacters() && new String(first).contains("?")) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the passphrase has a question mark, which this console also sends for letters that it lacks;"
+                            + " nothing was changed; choose another one, or add " + option + " FILE");
+        }
+        if (!Arrays.equals(first, terminal.passphrase("The same again: ").forEncryption())) {
             throw new CommandFailed(ExitCode.REFUSED, "the two passphrases differ; nothing was changed");
         }
         return first;
     }
 
-    private static char[] ask(Path wallet) {
-        return prompt(console("'" + wallet + "' is encrypted", "--passphrase-file"), "Passphrase of " + wallet + ": ");
-    }
-
-    /**
-     * The terminal on which the user can answer; fails if there is none.
-     *
-     * @param option names a file with the same answer
-     */
-    static Console console(String why, String option) {
-        // Other implementations, the default since Java 22, also exist without a terminal.
-        System.setProperty("jdk.console", "java.base");
-        return Optional.ofNullable(System.console())
-                .orElseThrow(() -> new CommandFailed(
-                        ExitCode.REFUSED, why + "; run the command on a terminal, or add " + option + " FILE"));
-    }
-
-    private static char[] prompt(Console console, String text) {
-        return requireSome(console.readPassword("%s", text), "the passphrase is empty; nothing was changed");
-    }
-
-    private static char[] content(Path file) {
+    private static Passphrase content(Path file, int bytesMax, String option) {
         SecretFile.recommendPrivate(file);
-        try {
-            return requireSome(TextFile.value(file).toCharArray(), "'" + file + "' contains no passphrase");
-        } catch (NoSuchFileException e) {
-            throw new CommandFailed(
-                    ExitCode.FAILED, "'" + file + "', which must contain the passphrase, does not exist", e);
-        } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + Await.reason(e), e);
+        String text = SecretFile.text(file, bytesMax, option, ExitCode.FAILED).strip();
+        if (text.isEmpty()) {
+            throw new CommandFailed(ExitCode.REFUSED, "'" + file + "' contains no passphrase");
         }
-    }
-
-    private static char[] requireSome(char @Nullable [] passphrase, String otherwise) {
-        if (passphrase == null || passphrase.length == 0) {
-            throw new CommandFailed(ExitCode.REFUSED, otherwise);
-        }
-        return passphrase;
+        return Passphrase.of(text);
     }
 }

@@ -33,10 +33,10 @@ final class PayloadOption {
     private @Nullable Path record;
 
     @Option(
-            names = "--notarise",
+            names = {"--notarize", "--notarise"},
             paramLabel = "FILE",
             description = "Store the SHA-256 hash of this file in the ledger.")
-    private @Nullable Path notarise;
+    private @Nullable Path notarized;
 
     @Option(
             names = "--payment",
@@ -59,17 +59,17 @@ final class PayloadOption {
     }
 
     /**
-     * Reads the file of {@code --record} or {@code --notarise}. Call this before a peer is asked and the wallet is
+     * Reads the file of {@code --record} or {@code --notarize}. Call this before a peer is asked and the wallet is
      * locked, because a file may be invalid or take minutes.
      */
     void readFile(Optional<String> reference) {
-        if (reference.isPresent() && (record != null || notarise != null)) {
+        if (reference.isPresent() && (record != null || notarized != null)) {
             throw new CommandFailed(ExitCode.USAGE, "--reference says what a payment is for; use it with --to");
         }
         if (record != null) {
             fromFile = new Payload.Inscription(Bytes.wrap(read(record)));
-        } else if (notarise != null) {
-            fromFile = new Payload.Notarisation(hash(notarise));
+        } else if (notarized != null) {
+            fromFile = new Payload.Notarisation(hash(notarized));
         }
     }
 
@@ -136,7 +136,7 @@ final class PayloadOption {
                         ExitCode.USAGE,
                         "'" + file + "' has " + (content.length == 0 ? 0 : Math.max(content.length, Files.size(file)))
                                 + " bytes; a record has 1 to " + Payload.Inscription.BYTES_MAX
-                                + ". For a larger file, store its hash with --notarise");
+                                + ". For a larger file, store its hash with --notarize");
             }
             return content;
         } catch (IOException e) {

@@ -8,12 +8,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
@@ -23,6 +28,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 
@@ -33,7 +39,14 @@ import org.kindling.protocol.crypto.KeyPair;
  * "KD" in ASCII and not registered.
  */
 final class RecoveryWords {
-    private static final int COUNT = 24;
+    static final int COUNT = 24;
+
+    private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}\\p{N}]*");
+
+    /** Such as {@code 7 word}, {@code 7. word} or {@code 7,word}. */
+    private static final Pattern NUMBERED =
+            Pattern.compile("(?<![\\p{L}\\p{N}])([0-9]{1,2})[^\\p{L}\\p{N}]*+(" + WORD + ")");
+
     private static final int ENTROPY_BYTES = 32;
     private static final int WORD_BITS = 11;
     private static final int CHECKSUM_BITS = 8;
@@ -71,14 +84,12 @@ final class RecoveryWords {
     }
 
     /**
-     * Reads words separated by white space; the first four letters of each are enough.
+     * Reads words in any case and layout, with or without their numbers; the first four letters of each are enough.
      *
      * @throws CommandFailed which names the position of an unknown word, never the word
      */
     static RecoveryWords parse(String text) {
-        List<String> typed = Arrays.stream(text.strip().toLowerCase(Locale.ROOT).split("[\\s,]+"))
-                .filter(word -> !word.isEmpty())
-                .toList();
+        List<String> typed = words(text);
         if (typed.size() != COUNT) {
             throw refused("a wallet has " + COUNT + " words, and these are " + typed.size());
         }
@@ -93,6 +104,26 @@ final class RecoveryWords {
                     + " wrong order");
         }
         return of(entropy);
+    }
+
+    /** If all words have their numbers, these decide the order, and other text is ignored. */
+    static List<String> words(String text) {
+        String plain = Printable.typed(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .toLowerCase(Locale.ROOT);
+        Map<Integer, Set<String>> numbered = NUMBERED.matcher(plain)
+                .results()
+                .filter(found -> !found.group(2).equals("words")) // a heading; the list has only "word"
+                .collect(Collectors.groupingBy(
+                        found -> Integer.parseInt(found.group(1)),
+                        Collectors.mapping(found -> found.group(2), Collectors.toSet())));
+        List<String> ordered = IntStream.rangeClosed(1, COUNT)
+                .mapToObj(number -> numbered.getOrDefault(number, Set.of()))
+                .filter(candidates -> candidates.size() == 1)
+                .flatMap(Set::stream)
+                .toList();
+        return ordered.size() == COUNT
+                ? ordered
+                : WORD.matcher(plain).results().map(MatchResult::group).toList();
     }
 
     private static int index(String typed, int position, List<String> list) {

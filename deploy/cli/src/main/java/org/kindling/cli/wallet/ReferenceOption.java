@@ -2,6 +2,7 @@ package org.kindling.cli.wallet;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.LedgerText;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.PaymentReference;
 import picocli.CommandLine.ITypeConverter;
@@ -10,9 +11,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code --reference}: what a payment is for. */
 final class ReferenceOption {
-    /** What Java makes of bytes that do not fit the locale. */
-    private static final char REPLACEMENT = '\uFFFD';
-
     @Option(
             names = "--reference",
             paramLabel = "TEXT",
@@ -29,12 +27,8 @@ final class ReferenceOption {
     static final class Text implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
-            if (text.indexOf(REPLACEMENT) >= 0) {
-                throw new TypeConversionException(
-                        "the text has characters that this locale lacks; set a UTF-8 locale, such as LC_ALL=C.UTF-8");
-            }
             try {
-                return new PaymentReference(Hash.ZERO, text.strip()).text();
+                return new PaymentReference(Hash.ZERO, new LedgerText().convert(text)).text();
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

@@ -52,6 +52,11 @@ final class Submission {
         }
     }
 
+    /** Of the peer's chain. */
+    long height() {
+        return peer.ask(client -> client.read("/v1/head")).path("height").asLong();
+    }
+
     Result submit(Source source) {
         SignedPayload payload = peer.ask(source::payload);
         payload.reference().ifPresent(reference -> requireCovered(payload.transaction(), reference));
@@ -119,6 +124,7 @@ final class Submission {
         String id = shape.path("id").asText();
         printer.message("logged by the peer: " + id);
         warnOfGap(id, shape, printer);
+        warnOfHiddenReference(shape, printer);
         try {
             waiting.untilReported(id, peer, printer).ifPresent(standing -> shape.set("transaction", standing));
             if (shape.has("reference")) {
@@ -149,6 +155,24 @@ final class Submission {
                     });
         } catch (CommandFailed e) {
             printer.message("warning: its status is not known: " + e.getMessage());
+        }
+    }
+
+    /** Never fails. The first release shows no references, and the second one none with joiners. */
+    private void warnOfHiddenReference(ObjectNode shape, Printer printer) {
+        if (!(shape.path("reference") instanceof ObjectNode reference)) {
+            return;
+        }
+        try {
+            if (peer.ask(client -> client.find("/v1/txs/" + reference.path("id").asText()))
+                    .filter(stored -> stored.has("recordHex") && !stored.has("reference"))
+                    .isPresent()) {
+                reference.put("isShown", false);
+                printer.message(
+                        "warning: the reference is stored, but this peer is too old to show it; update the peer");
+            }
+        } catch (CommandFailed e) {
+            printer.message("warning: the status of the reference is not known: " + e.getMessage());
         }
     }
 

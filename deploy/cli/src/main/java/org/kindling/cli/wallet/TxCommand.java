@@ -9,6 +9,7 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.StatusText;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,7 +83,8 @@ public final class TxCommand implements Runnable {
                     + payment.path("to").asText());
         }
         if (transaction.has("reference")) {
-            printer.line("  reference " + transaction.path("reference").asText()
+            printer.line("  reference "
+                    + Printable.line(transaction.path("reference").asText())
                     + (transaction.has("payment")
                             ? ", of payment " + transaction.path("payment").asText()
                             : ""));

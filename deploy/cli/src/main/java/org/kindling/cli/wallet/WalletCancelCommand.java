@@ -120,6 +120,10 @@ final class WalletCancelCommand implements Runnable {
         if (!sender.equals(Address.of(key.publicKey()).text(prefix))) {
             throw refusal(cancelled, "was signed by " + sender + "; only that wallet can cancel it");
         }
+        if (!found.has("expiry") && found.path("fee").asLong() == 0) {
+            throw refusal(cancelled, "pays no fee, and this peer is too old to replace such a one; update the peer")
+                    .because("peer-too-old");
+        }
         return found;
     }
 

@@ -54,10 +54,10 @@ public final class WalletFile {
 
     private WalletFile() {}
 
-    /** Where the passphrase of an encrypted wallet comes from. */
+    /** Obtains the passphrase of an encrypted file and opens its key; fails if the passphrase is wrong. */
     @FunctionalInterface
-    interface Passphrase {
-        char[] of(Path wallet);
+    interface Decryption {
+        KeyPair open(Path file, EncryptedSeed seed);
     }
 
     /** What a wallet file contains; exactly one of the two is present. */
@@ -118,34 +118,28 @@ public final class WalletFile {
 
     /** The key of a wallet that is not encrypted. */
     public static KeyPair read(Path file) {
-        return read(file, wallet -> {
+        return read(file, (wallet, seed) -> {
             throw new CommandFailed(
                     ExitCode.REFUSED, "'" + wallet + "' is encrypted, and this command cannot use its key");
         });
     }
 
-    static KeyPair read(Path file, Passphrase passphrase) {
+    static KeyPair read(Path file, Decryption decryption) {
         Content content = content(file);
         if (content.plain() != null) {
             return content.plain();
         }
-        KeyPair key = Objects.requireNonNull(content.encrypted())
-                .open(passphrase.of(file))
-                .orElseThrow(() -> wrongPassphrase(file));
+        KeyPair key = decryption.open(file, Objects.requireNonNull(content.encrypted()));
         if (!key.publicKey().equals(content.publicKey())) {
-            throw invalid(file, null);
+            throw invalid(file);
         }
         return key;
     }
 
-    static CommandFailed wrongPassphrase(Path file) {
-        return new CommandFailed(
-                ExitCode.REFUSED, "the passphrase of '" + file + "' is wrong; the file is intact, try again");
-    }
-
     private static Content content(Path file) {
         try {
-            String line = TextFile.value(file);
+            // Editors and mail programs change the case, break the line and insert other kinds of blanks.
+            String line = TextFile.value(file).toLowerCase(Locale.ROOT).replaceAll("(?U)\\s+", " ");
             if (!line.startsWith(MAGIC + " ")
                     && !line.startsWith(MAGIC_ENCRYPTED + " ")
                     && ANY_VERSION.matcher(line).matches()) {
@@ -155,12 +149,15 @@ public final class WalletFile {
                                 + ", the last one that this version of kindling reads; use the version that created it");
             }
             if (!ANY_VERSION.matcher(line).matches()) {
-                throw invalid(file, null);
+                throw invalid(file);
             }
             requirePrivate(file);
             return line.startsWith(MAGIC_ENCRYPTED) ? parseEncrypted(file, line) : parse(file, line);
         } catch (TextFile.NotText e) {
-            throw invalid(file, e);
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + file + "' is not a wallet, or is damaged; restore it from a backup (" + e.getMessage() + ")",
+                    e);
         } catch (NoSuchFileException e) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -202,13 +199,13 @@ public final class WalletFile {
 
     private static Content parseEncrypted(Path file, String line) {
         int end = Math.max(0, line.lastIndexOf(' '));
-        String text = line.substring(0, end).toLowerCase(Locale.ROOT);
+        String text = line.substring(0, end);
         Matcher fields = ENCRYPTED.matcher(text);
         if (!fields.matches()
                 || !checksum(text).equalsIgnoreCase(line.substring(end).strip())) {
-            throw invalid(file, null);
+            throw invalid(file);
         }
-        EncryptedSeed.Cost cost = EncryptedSeed.Cost.parse(fields.group(2)).orElseThrow(() -> invalid(file, null));
+        EncryptedSeed.Cost cost = EncryptedSeed.Cost.parse(fields.group(2)).orElseThrow(() -> invalid(file));
         return new Content(
                 PublicKey.fromHex(fields.group(1)),
                 null,
@@ -223,16 +220,16 @@ public final class WalletFile {
     private static Content parse(Path file, String line) {
         String[] fields = line.split("\\s+", -1);
         boolean isWallet = fields.length == 3 && fields[0].equals(MAGIC) && fields[1].matches("[0-9a-fA-F]{64}");
-        if (!isWallet || !checksum(fields[1].toLowerCase(Locale.ROOT)).equalsIgnoreCase(fields[2])) {
-            throw invalid(file, null);
+        if (!isWallet || !checksum(fields[1]).equalsIgnoreCase(fields[2])) {
+            throw invalid(file);
         }
         KeyPair key = KeyPair.fromSeed(Bytes.fromHex(fields[1]));
         return new Content(key.publicKey(), key, null);
     }
 
-    private static CommandFailed invalid(Path file, @Nullable Exception cause) {
+    private static CommandFailed invalid(Path file) {
         return new CommandFailed(
-                ExitCode.REFUSED, "'" + file + "' is not a wallet, or is damaged; restore it from a backup", cause);
+                ExitCode.REFUSED, "'" + file + "' is not a wallet, or is damaged; restore it from a backup");
     }
 
     private static String checksum(String seed) {

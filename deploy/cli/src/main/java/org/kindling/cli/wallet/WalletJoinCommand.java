@@ -73,7 +73,10 @@ final class WalletJoinCommand implements Runnable {
         TransactionSender.send(transaction, peer, token);
         String id = transaction.id().hex();
         printer.message("logged by the peer; the wallet may write once this is in a block");
-        waiting.untilReported(id, peer, printer);
-        printer.result(JsonNodeFactory.instance.objectNode().put("id", id), id);
+        try {
+            waiting.untilReported(id, peer, printer);
+        } finally {
+            printer.result(JsonNodeFactory.instance.objectNode().put("id", id), id);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package org.kindling.cli.wallet;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,13 @@ final class WalletPassphraseCommand implements Runnable {
             WalletFile.replace(target, key, chosen);
         }
         printer.message("'" + target + "' is " + (isRemoved ? "not encrypted any more" : encrypted(isNodeKey)));
+        if (printer.isJson()) {
+            printer.json(JsonNodeFactory.instance
+                    .objectNode()
+                    .put("file", target.toString())
+                    .put("key", key.publicKey().hex())
+                    .put("isEncrypted", !isRemoved));
+        }
     }
 
     private static String encrypted(boolean isNodeKey) {

@@ -1,16 +1,15 @@
 package org.kindling.cli.wallet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.io.Console;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
+import org.kindling.cli.node.SecretFile;
 import org.kindling.peer.shell.disk.TextFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +27,7 @@ final class WalletRestoreCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Parameters(paramLabel = "FILE", description = "Wallet to create.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Wallet to create.")
     private Path file;
 
     @Mixin
@@ -37,25 +36,45 @@ final class WalletRestoreCommand implements Runnable {
     @Option(
             names = "--words-file",
             paramLabel = "FILE",
-            description = "File with the words (default: ask on the terminal).")
+            description = "File with the words, numbered or not; - is standard input (default: ask on the terminal).")
     private @Nullable Path wordsFile;
+
+    /** Rationale: the message about unknown arguments would repeat the words. */
+    @Parameters(index = "1..*", hidden = true)
+    private @Nullable List<String> misplaced;
 
     @Override
     public void run() {
+        if (misplaced != null
+                || RecoveryWords.words(String.valueOf(file.getFileName())).size() == RecoveryWords.COUNT) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the only argument is the new wallet; type the words when asked, or add --words-file FILE, because"
+                            + " other users and the history of the shell can show arguments");
+        }
         NewFile.requireAbsent(file);
-        String address = options.create(file, RecoveryWords.parse(words()).key());
+        RecoveryWords words = wordsFile == null
+                ? ask()
+                : RecoveryWords.parse(
+                        SecretFile.text(wordsFile, TextFile.VALUE_BYTES_MAX, "--words-file", ExitCode.FAILED));
+        String address = options.create(file, words.key());
         printer.result(JsonNodeFactory.instance.objectNode().put("address", address), address);
     }
 
-    private String words() {
-        if (wordsFile != null) {
-            try {
-                return TextFile.read(wordsFile);
-            } catch (IOException e) {
-                throw new CommandFailed(ExitCode.FAILED, "'" + wordsFile + "' cannot be read: " + Await.reason(e), e);
+    /** Reads all lines of a pasted text, which would otherwise reach the shell and its history. */
+    private static RecoveryWords ask() {
+        Terminal terminal = Terminal.open("the 24 words are needed", "--words-file");
+        StringBuilder text = new StringBuilder();
+        Optional<String> line = terminal.line("The 24 words, in one line or in several: ");
+        while (line.isPresent() && text.length() < TextFile.VALUE_BYTES_MAX) {
+            text.append(line.get()).append('\n');
+            int count = RecoveryWords.words(text.toString()).size();
+            boolean isLast = (count > RecoveryWords.COUNT || line.get().isBlank()) && !terminal.hasPendingLine();
+            if (count == RecoveryWords.COUNT || isLast) {
+                break;
             }
+            line = terminal.line("Word " + (count + 1) + " and the following: ");
         }
-        Console console = PassphraseOption.console("the 24 words are needed", "--words-file");
-        return Objects.requireNonNullElse(console.readLine("The 24 words, with spaces between them: "), "");
+        return RecoveryWords.parse(text.toString());
     }
 }

@@ -38,9 +38,9 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet send alice.wallet --to kd1…=25 --data me --wait final",
             "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
-            "  kindling wallet send a.wallet --notarise a.pdf --data me --wait available:6",
+            "  kindling wallet send a.wallet --notarize a.pdf --data me --wait available:6",
             "  kindling wallet send alice.wallet --record note.txt --data me",
-            "  kindling wallet send me --notarise a.pdf --data me      in a private network: signed by the peer itself"
+            "  kindling wallet send me --notarize a.pdf --data me      in a private network: signed by the peer itself"
         })
 final class WalletSendCommand implements Runnable {
     @Mixin

@@ -1,12 +1,14 @@
 package org.kindling.cli.wallet;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
@@ -15,7 +17,6 @@ import org.kindling.cli.option.Count;
 import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
@@ -68,7 +69,8 @@ final class WalletSignCommand implements Runnable {
             names = "--height",
             paramLabel = "N",
             converter = Count.FromZero.class,
-            description = "Height of the chain now, from which --valid-for counts (default: estimated from the time).")
+            description = "Height of the chain now, from which --valid-for counts (default: estimated from the time;"
+                    + " the file of --save then covers lower heights too).")
     private @Nullable Long height;
 
     @Option(
@@ -98,23 +100,54 @@ final class WalletSignCommand implements Runnable {
         Payload payload = content.payload(rules.addressPrefix(), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
         OwnTransaction next = price.offline(rules, key, nonce, now);
-        SignedPayload signed =
-                SignedPayload.of(payload, reference.text(), next, next.follower(next), this::signWithFee);
-        String text = signed.all().stream().map(WalletSignCommand::base64).collect(Collectors.joining("\n"));
-        Transaction transaction = signed.transaction();
-        String id = transaction.id().hex();
+        SignedPayload signed = sign(payload, next);
+        List<SignedPayload> all = new ArrayList<>(List.of(signed));
+        if (height == null) {
+            all.addAll(alternatives(signed, next));
+        }
         if (out != null) {
-            NewFile.write(out, (text + "\n").getBytes(StandardCharsets.UTF_8), NewFile.PRIVATE);
-            printer.message("signed: " + id + "; it can be submitted until the chain has "
-                    + transaction.body().expiry().value() + " blocks: kindling wallet submit " + ShellWord.of(out)
-                    + " --data DIR");
+            save(new SignedFile(all), out);
+        } else if (all.size() > 1 && !printer.isJson()) {
+            printer.message("the height of the chain is estimated as " + now + "; if the network was off for days, add"
+                    + " --save FILE, which covers lower heights too, or --height N");
         }
         if (printer.isJson()) {
-            ObjectNode shape = shape(transaction);
-            signed.reference().ifPresent(second -> shape.set("reference", shape(second)));
+            ObjectNode shape = shape(signed);
+            ArrayNode alternatives = shape.putArray("alternatives");
+            all.stream().skip(1).forEach(alternative -> alternatives.add(shape(alternative)));
             printer.json(shape);
         } else if (out == null) {
-            printer.line(text);
+            printer.line(new SignedFile(List.of(signed)).text());
+        }
+    }
+
+    private SignedPayload sign(Payload payload, OwnTransaction next) {
+        return SignedPayload.of(payload, reference.text(), next, next.follower(next), this::signWithFee);
+    }
+
+    /** For a chain that is shorter than its age suggests, because the network was off; down to an empty chain. */
+    private List<SignedPayload> alternatives(SignedPayload signed, OwnTransaction next) {
+        Transaction first = signed.transaction();
+        int countMax = Math.min(SignedFile.ALTERNATIVES_MAX, SignedFile.ENCODED_BYTES_MAX / first.sizeBytes()) - 1;
+        return LongStream.iterate(
+                        first.body().expiry().value(),
+                        expiry -> expiry > OwnTransaction.LIFETIME_BLOCKS_MAX,
+                        expiry -> expiry - SignedFile.EXPIRY_STEP_BLOCKS)
+                .limit(countMax)
+                .mapToObj(
+                        expiry -> sign(first.body().payload(), next.withExpiry(expiry - SignedFile.EXPIRY_STEP_BLOCKS)))
+                .toList();
+    }
+
+    private void save(SignedFile signed, Path file) {
+        NewFile.write(file, (signed.text() + "\n").getBytes(StandardCharsets.UTF_8), NewFile.PRIVATE);
+        Transaction first = signed.alternatives().get(0).transaction();
+        printer.message("signed: " + first.id().hex() + "; it can be submitted until the chain has "
+                + first.body().expiry().value() + " blocks: kindling wallet submit " + ShellWord.of(file)
+                + " --data DIR");
+        if (signed.alternatives().size() > 1) {
+            printer.message("in case the network was off for days, the file also has it with earlier expiries and other"
+                    + " ids; at most one is executed, and 'wallet submit' prints its id");
         }
     }
 
@@ -122,15 +155,17 @@ final class WalletSignCommand implements Runnable {
         return fee == null ? price.sign(transaction, payload) : transaction.signWithFee(fee, payload);
     }
 
-    private static String base64(Transaction transaction) {
-        return Base64.getEncoder().encodeToString(LedgerCodec.encode(transaction));
+    private static ObjectNode shape(SignedPayload signed) {
+        ObjectNode shape = shape(signed.transaction());
+        signed.reference().ifPresent(second -> shape.set("reference", shape(second)));
+        return shape;
     }
 
     private static ObjectNode shape(Transaction transaction) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("id", transaction.id().hex())
-                .put("transaction", base64(transaction))
+                .put("transaction", SignedFile.base64(transaction))
                 .put("expiry", transaction.body().expiry().value());
     }
 

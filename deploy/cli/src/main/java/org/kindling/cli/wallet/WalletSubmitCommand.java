@@ -2,17 +2,18 @@ package org.kindling.cli.wallet;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Base64;
-import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
+import org.kindling.cli.node.SecretFile;
+import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.peer.shell.api.ApiException;
 import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
-import org.kindling.protocol.ledger.LedgerReader;
-import org.kindling.protocol.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -25,10 +26,13 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExample:%n",
         footer = "  kindling wallet submit payment.tx --data me --wait final")
 final class WalletSubmitCommand implements Runnable {
+    private static final Set<String> WRONG_EXPIRY =
+            Set.of(Fault.TRANSACTION_EXPIRED.slug(), Fault.TRANSACTION_EXPIRES_TOO_LATE.slug());
+
     @Mixin
     private Printer printer;
 
-    @Parameters(paramLabel = "FILE", description = "Output of 'wallet sign'.")
+    @Parameters(paramLabel = "FILE", description = "Output of 'wallet sign'; - is standard input.")
     private Path file;
 
     @Mixin
@@ -36,36 +40,55 @@ final class WalletSubmitCommand implements Runnable {
 
     @Override
     public void run() {
-        SignedPayload payload = read();
+        SignedFile signed = read();
         submission.prepare(printer);
         submission.finish(
-                submission.submit(client -> payload),
+                submit(signed),
                 printer,
                 payment -> "kindling wallet sign WALLET --payment " + payment + " --reference TEXT");
     }
 
-    private SignedPayload read() {
+    private Submission.Result submit(SignedFile signed) {
         try {
-            List<String> lines = TextFile.lines(file).stream()
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-            if (lines.isEmpty() || lines.size() > 2) {
-                throw new IllegalArgumentException("it has " + lines.size() + " lines");
+            return submission.submit(client -> choose(signed, client));
+        } catch (CommandFailed e) {
+            if (e.getCause() instanceof ApiException refused && WRONG_EXPIRY.contains(refused.slug())) {
+                throw new CommandFailed(
+                        e.exitCode(),
+                        e.getMessage() + "; sign it again with the present height of the chain: kindling wallet sign …"
+                                + " --height " + submission.height(),
+                        e);
             }
-            return SignedPayload.of(
-                    transaction(lines.get(0)),
-                    lines.size() == 1 ? Optional.empty() : Optional.of(transaction(lines.get(1))));
+            throw e;
+        }
+    }
+
+    /** An alternative that the peer knows comes first, so that a repeated command reports the same transaction. */
+    private static SignedPayload choose(SignedFile signed, ApiClient client) throws IOException {
+        if (signed.alternatives().size() == 1) {
+            return signed.alternatives().get(0);
+        }
+        for (SignedPayload alternative : signed.alternatives()) {
+            if (client.find("/v1/txs/" + alternative.transaction().id().hex())
+                    .filter(known -> !WaitTargetOption.isDropped(known))
+                    .isPresent()) {
+                return alternative;
+            }
+        }
+        return signed.at(client.read("/v1/head").path("height").asLong());
+    }
+
+    private SignedFile read() {
+        try {
+            return SignedFile.parse(TextFile.decode(SecretFile.bytes(file, SignedFile.BYTES_MAX)));
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + Await.reason(e), e);
         } catch (IllegalArgumentException | MalformedException e) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "'" + file + "' is not a signed transaction; create one with: kindling wallet sign",
+                    "'" + file
+                            + "' is not a signed transaction, or its lines were changed; create one with: kindling wallet sign",
                     e);
         }
-    }
-
-    private static Transaction transaction(String line) throws MalformedException {
-        return LedgerReader.transaction(Base64.getDecoder().decode(line));
     }
 }

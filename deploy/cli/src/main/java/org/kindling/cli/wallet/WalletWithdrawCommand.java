@@ -46,19 +46,25 @@ final class WalletWithdrawCommand implements Runnable {
         }
         ObjectNode shape = JsonNodeFactory.instance.objectNode();
         ArrayNode transactions = shape.putArray("transactions");
-        for (JsonNode part : free) {
-            long due = part.path("due").asLong();
-            String id = order.submit(new Payload.Withdrawal(
-                    order.validator(), Height.of(part.path("unstakedAt").asLong()), StakeTransactions.amount(due)));
-            printer.message("logged by the peer: " + due + " units" + loss(part) + " return to the wallet");
-            transactions.addObject().put("id", id).put("withdrawn", due);
-        }
-        if (printer.isJson()) {
-            printer.json(shape);
-        } else {
-            transactions.forEach(sent -> printer.line(sent.path("id").asText()));
+        try {
+            free.forEach(part -> withdraw(part, transactions));
+        } finally {
+            // If one fails, the earlier ones are submitted nevertheless.
+            if (printer.isJson() && !transactions.isEmpty()) {
+                printer.json(shape);
+            } else {
+                transactions.forEach(sent -> printer.line(sent.path("id").asText()));
+            }
         }
         transactions.forEach(sent -> order.await(sent.path("id").asText(), printer));
+    }
+
+    private void withdraw(JsonNode part, ArrayNode transactions) {
+        long due = part.path("due").asLong();
+        String id = order.submit(new Payload.Withdrawal(
+                order.validator(), Height.of(part.path("unstakedAt").asLong()), StakeTransactions.amount(due)));
+        printer.message("logged by the peer: " + due + " units" + loss(part) + " return to the wallet");
+        transactions.addObject().put("id", id).put("withdrawn", due);
     }
 
     private static String loss(JsonNode part) {

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.cli.CommandFailed;
 import org.kindling.protocol.Bytes;
@@ -63,5 +68,29 @@ final class RecoveryWordsTest {
         assertThatThrownBy(() -> RecoveryWords.parse(ZERO.replaceFirst("abandon", "ability")))
                 .hasMessageContaining("one is wrong");
         assertThatThrownBy(() -> RecoveryWords.parse("abandon art")).hasMessageContaining("24 words");
+    }
+
+    @Test
+    void wordsAreReadAsPrintedAndAsCopiedByHand() {
+        for (long seed = 0; seed < 20; seed++) {
+            Random random = new Random(seed);
+            byte[] entropy = new byte[32];
+            random.nextBytes(entropy);
+            RecoveryWords words = RecoveryWords.of(entropy);
+            List<String> list = List.of(words.text().split(" "));
+            List<String> inAnyOrder = IntStream.range(0, 24)
+                    .mapToObj(i -> (i + 1) + List.of(". ", ")", ",", "\u00a0").get(random.nextInt(4)) + list.get(i))
+                    .collect(Collectors.toCollection(ArrayList::new));
+            Collections.shuffle(inAnyOrder, random);
+
+            for (String text : List.of(
+                    words.numbered(),
+                    "My 24 words of 2026:\n" + words.numbered() + "\nkd1xgeryv3jx",
+                    words.numbered().replaceAll("[0-9]", ""),
+                    String.join("\t", inAnyOrder),
+                    "„" + String.join("; ", list).toUpperCase(Locale.ROOT) + "“.")) {
+                assertThat(RecoveryWords.parse(text).text()).as(text).isEqualTo(words.text());
+            }
+        }
     }
 }

@@ -163,6 +163,11 @@ public final class TextFile {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** The text without byte order marks; bytes that do not fit its encoding become U+FFFD. */
+    public static String decodeLeniently(byte[] content) {
+        return new String(content, charset(content)).replace(BYTE_ORDER_MARK, "");
+    }
+
     /** UTF-16 without a byte order mark is recognised by its first character, which is ASCII in all files read here. */
     private static Charset charset(byte[] content) {
         if (content.length < 2) {

@@ -1,0 +1,68 @@
+package org.kindling.protocol.membership;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Printable;
+
+/**
+ * Converts between a name as people write it and the name in a {@link Grant}.
+ *
+ * <p>The rules of the ledger forbid format characters in names, but Persian, Sinhala, Mongolian and many emoji need
+ * some. Each of these is stored as one of the last variation selectors, counted down from U+E01EF. Rationale: all
+ * releases accept those, and they are invisible where they are not converted back.
+ */
+public final class MemberName {
+    private static final int FIRST_STAND_IN = 0xE01EF;
+
+    /** The joiners, the Mongolian vowel separator, and the tags of flags. The order is stored in ledgers. */
+    private static final List<Integer> REPLACED = IntStream.concat(
+                    IntStream.of(0x200C, 0x200D, 0x180E), IntStream.rangeClosed(0xE0030, 0xE007F))
+            .boxed()
+            .toList();
+
+    /** Format characters that Java 17 does not know; peers on later versions would refuse the grant. */
+    private static final Pattern LATER_FORMATS = Pattern.compile("[\\u0890\\u0891\\x{13439}-\\x{1343F}]");
+
+    private static final Pattern OPTIONAL = Pattern.compile("[\\u200C\\u200D\\uFE0F]");
+
+    private MemberName() {}
+
+    /**
+     * The name for a grant.
+     *
+     * @throws IllegalArgumentException if the name could harm a terminal or hide text
+     */
+    public static String stored(String name) {
+        Check.argument(
+                Printable.isLine(name) && !LATER_FORMATS.matcher(name).find(),
+                "a name has no line breaks, control characters or invisible characters");
+        return text(name.codePoints()
+                .map(character ->
+                        REPLACED.contains(character) ? FIRST_STAND_IN - REPLACED.indexOf(character) : character));
+    }
+
+    /** The name in a grant as it was written; harmless whatever its source is. */
+    public static String shown(String stored) {
+        return Printable.line(text(stored.codePoints().map(character -> {
+            int index = FIRST_STAND_IN - character;
+            return index >= 0 && index < REPLACED.size() ? REPLACED.get(index) : character;
+        })));
+    }
+
+    /** Whether two shown names differ only in case, Unicode form and joiners. */
+    public static boolean isSame(String one, String other) {
+        return essence(one).equalsIgnoreCase(essence(other));
+    }
+
+    private static String essence(String name) {
+        return Printable.typed(OPTIONAL.matcher(name).replaceAll(""));
+    }
+
+    private static String text(IntStream characters) {
+        return characters
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+}

@@ -2,6 +2,7 @@ package org.kindling.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,6 +33,21 @@ public final class Printer {
     /** For a command that describes {@code --json} itself, or does not have it. */
     public Printer(CommandSpec command) {
         this.command = command;
+    }
+
+    /**
+     * Makes picocli write UTF-8 to files and pipes, and to terminals whose locale has only ASCII. Rationale: Java 17
+     * would put question marks into names and references, also in JSON and CSV.
+     */
+    static void preferUtf8() {
+        for (String property : List.of("sun.stdout.encoding", "sun.stderr.encoding")) {
+            String terminal = System.getProperty(property);
+            if (terminal == null
+                    || terminal.equals("US-ASCII")
+                    || StandardCharsets.US_ASCII.aliases().contains(terminal)) {
+                System.setProperty(property, StandardCharsets.UTF_8.name());
+            }
+        }
     }
 
     public boolean isJson() {

@@ -85,7 +85,7 @@ final class Roster {
                 invitation.key(), invitation, (known, other) -> approvals(known) > approvals(other) ? known : other);
     }
 
-    /** Whether the peer tells used invitations, waiting decisions, origins and contacts; an earlier release does not. */
+    /** Whether the peer tells used invitations, waiting decisions and contacts; an earlier release does not. */
     boolean isComplete() {
         return answer.has("invitations");
     }

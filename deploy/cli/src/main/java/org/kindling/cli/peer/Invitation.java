@@ -22,7 +22,7 @@ import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.IdentityReader;
 
-/** Reads the value of {@code --join}: a capsule, also within the text of a mail, a file with such text, or a capsule file. */
+/** Reads the value of {@code --join}: a capsule, also within a mail, a file with such text, or a capsule file. */
 public final class Invitation {
     private static final String ONLY_HERE =
             "the invitation works on this machine only; to invite others, start the peer with --listen at an address they"

@@ -40,7 +40,7 @@ final class WalletRestoreCommand implements Runnable {
     private @Nullable Path wordsFile;
 
     /** Rationale: the message about unknown arguments would repeat the words. */
-    @Parameters(index = "1..*", hidden = true)
+    @Parameters(index = "1..*", paramLabel = "WORD", hidden = true)
     private @Nullable List<String> misplaced;
 
     @Override

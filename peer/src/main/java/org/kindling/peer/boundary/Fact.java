@@ -162,6 +162,11 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
      * @param from the peer that sent it first; empty if it was read from disk
      */
     record TransactionAccepted(Hash transaction, int waiting, Optional<NodeId> from) implements Detail {
+        /** A transaction of unknown origin. */
+        public TransactionAccepted(Hash transaction, int waiting) {
+            this(transaction, waiting, Optional.empty());
+        }
+
         @Override
         public Description description() {
             return Description.of(verb(), from, Field.of("transaction", transaction), Field.of("waiting", waiting));
@@ -206,10 +211,14 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
     /**
      * A transaction submitted here is void in a final block, or was replaced; this peer does not send it again.
      */
-    record SubmissionDropped(Hash transaction, DropReason why) implements Alarm {
-        /** The reason for people. */
-        public String reason() {
-            return why.text();
+    record SubmissionDropped(Hash transaction, DropReason why, String reason) implements Alarm {
+        public SubmissionDropped(Hash transaction, DropReason why) {
+            this(transaction, why, why.text());
+        }
+
+        /** With a text only; {@link #why} is a placeholder. */
+        public SubmissionDropped(Hash transaction, String reason) {
+            this(transaction, new DropReason(Fault.NONCE_USED, 0, Height.GENESIS), reason);
         }
 
         @Override
@@ -254,6 +263,11 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
     }
 
     record LinkClosed(NodeId node, LinkEnd end, int links) implements News {
+        /** A lost connection. */
+        public LinkClosed(NodeId node, String reason, int links) {
+            this(node, LinkEnd.of(LinkEnd.Kind.CONNECTION_LOST, reason), links);
+        }
+
         /** The reason for people. */
         public String reason() {
             return end.text();
@@ -296,6 +310,11 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
 
     /** Reported once when a seed stops answering, not at every retry. */
     record SeedLost(Seed seed, SourceReason cause, String reason) implements News {
+        /** A seed that gave no answer. */
+        public SeedLost(Seed seed, String reason) {
+            this(seed, SourceReason.NO_ANSWER, reason);
+        }
+
         @Override
         public Description description() {
             return Description.of(
@@ -336,6 +355,11 @@ public sealed interface Fact permits Fact.Detail, Fact.News, Fact.Alarm, MemberF
 
     /** Disk writes fail; the peer still serves reads, but accepts and produces nothing. */
     record StorageFailed(StorageFault cause, String reason) implements Alarm {
+        /** A failure of no known kind. */
+        public StorageFailed(String reason) {
+            this(StorageFault.OTHER, reason);
+        }
+
         @Override
         public Description description() {
             return Description.of("storage-failed", Field.of("reason", reason), Field.of("cause", Slug.of(cause)));

@@ -246,6 +246,32 @@ public record Limits(
             int headersAheadMax,
             int sideHeadersMax,
             int heavySideHeadersMax) {
+        /** With the standard {@code snapshotTransactions}. */
+        public Chain(
+                int statesKept,
+                int bodiesKept,
+                int snapshotBlocks,
+                int waitingBlocksMax,
+                long bodyBytesMax,
+                long futureMillisMin,
+                int futureIntervals,
+                int headersAheadMax,
+                int sideHeadersMax,
+                int heavySideHeadersMax) {
+            this(
+                    statesKept,
+                    bodiesKept,
+                    snapshotBlocks,
+                    standard().chain().snapshotTransactions(),
+                    waitingBlocksMax,
+                    bodyBytesMax,
+                    futureMillisMin,
+                    futureIntervals,
+                    headersAheadMax,
+                    sideHeadersMax,
+                    heavySideHeadersMax);
+        }
+
         /** A copy with some limits changed. */
         public Chain with(Consumer<Chain.Changes> change) {
             Chain.Changes to = new Chain.Changes();

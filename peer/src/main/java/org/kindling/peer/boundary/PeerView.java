@@ -33,10 +33,14 @@ public interface PeerView {
     NetworkSpec spec();
 
     /** The membership of this peer, in a network with members. */
-    Membership membership();
+    default Membership membership() {
+        return new Membership(Optional.empty(), false, Optional.empty());
+    }
 
     /** What the ledger says about this key, in a network with members. */
-    MemberKey memberKey(PublicKey key);
+    default MemberKey memberKey(PublicKey key) {
+        return new MemberKey(Optional.empty(), 0, 0, false);
+    }
 
     /** What this peer knows about the machine behind this key. Other implementations know nothing. */
     default Presence presence(PublicKey key) {
@@ -110,7 +114,9 @@ public interface PeerView {
     }
 
     /** Waiting transactions of this address, in the order of their nonces. */
-    List<Transaction> waitingOf(Address sender);
+    default List<Transaction> waitingOf(Address sender) {
+        return List.of();
+    }
 
     /** Why a transaction submitted here neither waits nor is in a block, as far as this is remembered. */
     default Optional<String> dropped(Hash transaction) {
@@ -118,7 +124,9 @@ public interface PeerView {
     }
 
     /** As {@link #dropped}, for programs. */
-    Optional<DropReason> dropReason(Hash transaction);
+    default Optional<DropReason> dropReason(Hash transaction) {
+        return Optional.empty();
+    }
 
     /** Waiting transactions, highest fee rate first. */
     default List<Transaction> mempool(int most) {
@@ -130,7 +138,10 @@ public interface PeerView {
      *
      * @param after {@link MempoolPage#next} of the previous page; empty for the first page
      */
-    MempoolPage mempool(Optional<MempoolPage.Position> after, int most);
+    default MempoolPage mempool(Optional<MempoolPage.Position> after, int most) {
+        // For implementations of the other method only; each one overrides at least one of the two.
+        return new MempoolPage(after.isEmpty() ? mempool(most) : List.of(), Optional.empty());
+    }
 
     int mempoolSize();
 
@@ -182,7 +193,9 @@ public interface PeerView {
      *
      * <p>Either the local clock is behind, or the clocks of the validators were ahead when the block was made.
      */
-    long pausedUntilMillis();
+    default long pausedUntilMillis() {
+        return 0;
+    }
 
     /** Share of voting weight, 0 to 1, whose latest known vote is for this block of the best chain or one above it. */
     double backing(Hash block);
@@ -195,10 +208,14 @@ public interface PeerView {
     Turnout turnout(int most);
 
     /** How this peer keeps up with the latest slots; all 0 where validators do not take turns. */
-    Punctuality punctuality();
+    default Punctuality punctuality() {
+        return new Punctuality(0, 0, 0, 0);
+    }
 
     /** Upper bound for the size of the transactions in an own block, chosen so that blocks stay in time. */
-    int blockBytesMax();
+    default int blockBytesMax() {
+        return Block.BYTES_MAX;
+    }
 
     /**
      * Statistics over the last 32 slots, without blocks made before this peer started or fetched while it was syncing.
@@ -214,10 +231,14 @@ public interface PeerView {
     OwnValidator ownValidator();
 
     /** Whether this validator has withdrawn its stake, and whether finality still depends on its votes. */
-    Exit exit(PublicKey validator);
+    default Exit exit(PublicKey validator) {
+        return new Exit(Exit.Stage.STAYS, Amount.ZERO, 0);
+    }
 
     /** Whether the key of this peer has ever been a validator's, earlier runs included. */
-    boolean hasBeenValidator();
+    default boolean hasBeenValidator() {
+        return false;
+    }
 
     /**
      * Progress of a validator that leaves. It must vote until {@link Stage#DONE}, or the remaining votes may not
@@ -369,6 +390,8 @@ public interface PeerView {
     /**
      * One established link.
      *
+     * @param height the greatest that the remote end has reported
+     * @param pingMillis latest round trip; {@link Long#MAX_VALUE} before the first
      * @param receivedBytes size of all messages received on it
      */
     record Link(
@@ -382,6 +405,19 @@ public interface PeerView {
             long sinceMillis,
             long pingMillis,
             long receivedBytes) {
+        /** A link with the number 0, without received messages. */
+        public Link(
+                NodeId node,
+                Direction direction,
+                Endpoint remote,
+                String agent,
+                Height height,
+                boolean isInMesh,
+                long sinceMillis,
+                long pingMillis) {
+            this(new LinkId(direction, 0), node, direction, remote, agent, height, isInMesh, sinceMillis, pingMillis);
+        }
+
         /** A link without received messages. */
         public Link(
                 LinkId id,
@@ -447,6 +483,18 @@ public interface PeerView {
             long trackerCallsNeeded,
             long trackerNeededMillis,
             List<Refusal> refusals) {
+        /** Without the time at which a tracker was last needed. */
+        public Neighbourhood(
+                List<Source> sources,
+                int known,
+                int remembered,
+                int worthACall,
+                long trackerCalls,
+                long trackerCallsNeeded,
+                List<Refusal> refusals) {
+            this(sources, known, remembered, worthACall, trackerCalls, trackerCallsNeeded, 0, refusals);
+        }
+
         public Neighbourhood and(Source more) {
             List<Source> all = new ArrayList<>(sources);
             all.add(more);
@@ -464,16 +512,22 @@ public interface PeerView {
 
     /**
      * Why the latest dial to an endpoint failed.
+     *
+     * @param remedy what can be done about it, as text; empty if nothing
      */
-    record Refusal(Endpoint endpoint, LinkEnd end, long atMillis) {
+    record Refusal(Endpoint endpoint, LinkEnd end, long atMillis, String remedy) {
+        public Refusal(Endpoint endpoint, LinkEnd end, long atMillis) {
+            this(endpoint, end, atMillis, end.remedy());
+        }
+
+        /** A dial that led to no connection. */
+        public Refusal(Endpoint endpoint, String reason, String remedy, long atMillis) {
+            this(endpoint, LinkEnd.of(LinkEnd.Kind.NOT_CONNECTED, reason), atMillis, remedy);
+        }
+
         /** The reason for people. */
         public String reason() {
             return end.text();
-        }
-
-        /** What can be done about it, as text; empty if nothing. */
-        public String remedy() {
-            return end.remedy();
         }
     }
 
@@ -498,6 +552,26 @@ public interface PeerView {
             double ownByGroup,
             double network,
             Reason reason) {
+        /** A negative answer gets the reason {@link Reason#FEW_PEERS_ANSWERED}. */
+        public Independence(
+                boolean isIndependent,
+                String words,
+                List<String> waysBack,
+                int peers,
+                double own,
+                double ownByGroup,
+                double network) {
+            this(
+                    isIndependent,
+                    words,
+                    waysBack,
+                    peers,
+                    own,
+                    ownByGroup,
+                    network,
+                    isIndependent ? Reason.INDEPENDENT : Reason.FEW_PEERS_ANSWERED);
+        }
+
         /** What decides the answer. */
         public enum Reason {
             INDEPENDENT,

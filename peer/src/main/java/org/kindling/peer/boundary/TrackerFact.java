@@ -44,6 +44,11 @@ public sealed interface TrackerFact extends Fact {
 
     /** Reported once when a tracker stops answering, not at every retry. */
     record Lost(String tracker, TrackerFault fault) implements TrackerFact {
+        /** A tracker that gave no answer. */
+        public Lost(String tracker, String reason) {
+            this(tracker, TrackerFault.Kind.NO_ANSWER.with(reason));
+        }
+
         /** The reason for people. */
         public String reason() {
             return fault.text();
@@ -60,6 +65,11 @@ public sealed interface TrackerFact extends Fact {
      * lowest trust.
      */
     record Suspected(String tracker, TrackerFault fault) implements TrackerFact {
+        /** A tracker whose answer was invalid. */
+        public Suspected(String tracker, String reason) {
+            this(tracker, TrackerFault.Kind.INVALID_ANSWER.with(reason));
+        }
+
         /** The reason for people. */
         public String reason() {
             return fault.text();
@@ -89,6 +99,11 @@ public sealed interface TrackerFact extends Fact {
 
     /** This peer has started or stopped serving as a tracker. */
     record StoodIn(boolean isServing, SourceReason cause, String reason) implements TrackerFact {
+        /** By the choice of the operator. */
+        public StoodIn(boolean isServing, String reason) {
+            this(isServing, isServing ? SourceReason.CONFIGURED : SourceReason.SWITCHED_OFF, reason);
+        }
+
         @Override
         public Description description() {
             return Description.of(

@@ -40,7 +40,9 @@ public sealed interface Verdict {
             LIGHTER_BRANCH("branch is lighter than the best chain"),
             TOO_MANY_BLOCKS("too many pending or unwritten blocks"),
             STORAGE_REFUSES("the disk of this peer refuses writes; submit to another peer"),
-            STORAGE_FAILED("disk write failed: ");
+            STORAGE_FAILED("disk write failed: "),
+            /** The detail is the whole text. */
+            OTHER("");
 
             private final String text;
 
@@ -51,6 +53,10 @@ public sealed interface Verdict {
 
         public Waiting(Obstacle obstacle) {
             this(obstacle, "");
+        }
+
+        public Waiting(String reason) {
+            this(Obstacle.OTHER, reason);
         }
 
         /** The obstacle for people. */

@@ -121,6 +121,26 @@ public interface PeerAccess {
             long strangersRefused,
             long slowReadersClosed,
             long eventWaitMillis) {
+        /** Without the cause of a storage failure, and without waits. */
+        public Vitals(
+                boolean isStorageFine,
+                boolean isMining,
+                long steps,
+                int waiting,
+                long gossipDropped,
+                long strangersRefused,
+                long slowReadersClosed) {
+            this(
+                    isStorageFine ? Optional.empty() : Optional.of(new Fact.StorageFailed("disk write failed")),
+                    isMining,
+                    steps,
+                    waiting,
+                    gossipDropped,
+                    strangersRefused,
+                    slowReadersClosed,
+                    0);
+        }
+
         /** Whether disk writes succeed. */
         public boolean isStorageFine() {
             return storageFailure.isEmpty();

@@ -3,12 +3,15 @@ package org.kindling.peer.shell.disk;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -20,6 +23,8 @@ import org.kindling.protocol.ledger.Transaction;
  * @param sent everything that left the address, fee included; zero if it sent nothing
  * @param received everything that arrived at the address; zero if it received nothing
  * @param reference what the payment is for; empty if its sender does not say so, and if this is no payment
+ * @param block the id of the block
+ * @param subject the id of the transaction; the id of the block if this is its reward
  */
 public record HistoryLine(
         ChainPosition position,
@@ -27,7 +32,32 @@ public record HistoryLine(
         Optional<Transaction> transaction,
         Amount sent,
         Amount received,
-        Optional<String> reference) {
+        Optional<String> reference,
+        Hash block,
+        Hash subject) {
+    public HistoryLine(
+            ChainPosition position,
+            BlockHeader header,
+            Optional<Transaction> transaction,
+            Amount sent,
+            Amount received,
+            Optional<String> reference) {
+        this(
+                position,
+                header,
+                transaction,
+                sent,
+                received,
+                reference,
+                header.id(),
+                transaction.map(Transaction::id).orElse(header.id()));
+    }
+
+    /** A line of which only the ids are known; its header is blank except for the height. */
+    public HistoryLine(ChainPosition position, Hash block, Hash subject, Amount sent, Amount received) {
+        this(position, blank(position.height()), Optional.empty(), sent, received, Optional.empty(), block, subject);
+    }
+
     /** A line without a reference. */
     HistoryLine(
             ChainPosition position,
@@ -39,7 +69,22 @@ public record HistoryLine(
     }
 
     HistoryLine withReference(String text) {
-        return new HistoryLine(position, header, transaction, sent, received, Optional.of(text));
+        return new HistoryLine(position, header, transaction, sent, received, Optional.of(text), block, subject);
+    }
+
+    private static BlockHeader blank(Height height) {
+        Address nowhere = new Address(Bytes.wrap(new byte[Address.SIZE]));
+        return new BlockHeader(new BlockHeader.Fields(
+                BlockHeader.VERSION,
+                height,
+                Hash.ZERO,
+                0,
+                Hash.ZERO,
+                0,
+                Hash.ZERO,
+                Hash.ZERO,
+                nowhere,
+                new Seal.Work(0, 0)));
     }
 
     /** The cause of a line. */
@@ -50,12 +95,11 @@ public record HistoryLine(
     }
 
     public Kind kind() {
-        return transaction.isPresent() ? Kind.TRANSACTION : Kind.REWARD;
+        return isReward() ? Kind.REWARD : Kind.TRANSACTION;
     }
 
-    /** The id of the transaction; the id of the block if this is its reward. */
-    public Hash subject() {
-        return transaction.map(Transaction::id).orElse(header.id());
+    public boolean isReward() {
+        return subject.equals(block);
     }
 
     /** The time of the block. */

@@ -9,9 +9,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Computation;
 import org.kindling.peer.boundary.ComputationResult;
+import org.kindling.peer.boundary.Outcome;
+import org.kindling.peer.boundary.Work;
 import org.kindling.protocol.crypto.SignatureRule;
 
 /**
@@ -67,18 +70,31 @@ public final class Workers implements AutoCloseable {
 
     /** @param done receives the result or the exception, exactly one of them, on a worker thread */
     public void compute(Computation computation, BiConsumer<@Nullable ComputationResult, @Nullable Throwable> done) {
+        execute(computation::run, done, computation.isUrgent(), computation.isOfChain());
+    }
+
+    /** As {@link #compute(Computation, BiConsumer)}. */
+    public void compute(Work work, BiConsumer<@Nullable Outcome, @Nullable Throwable> done) {
+        execute(work::run, done, work.isUrgent(), false);
+    }
+
+    private <T> void execute(
+            Function<SignatureRule, T> computation,
+            BiConsumer<@Nullable T, @Nullable Throwable> done,
+            boolean isUrgent,
+            boolean isOfChain) {
         Runnable task = () -> {
-            ComputationResult result;
+            T result;
             try {
-                result = computation.run(SignatureRule.best());
+                result = computation.apply(SignatureRule.best());
             } catch (RuntimeException | Error bug) {
                 done.accept(null, bug);
                 return;
             }
             done.accept(result, null);
         };
-        if (computation.isUrgent()) {
-            executeUrgent(task, computation.isOfChain());
+        if (isUrgent) {
+            executeUrgent(task, isOfChain);
         } else {
             miner.execute(task);
         }

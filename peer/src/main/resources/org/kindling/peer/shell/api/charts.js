@@ -34,7 +34,7 @@
   }
 
   /* Blocks received while the peer was catching up say nothing about the network, so they are left out. */
-  function drawActivity(activity) {
+  function drawActivity(activity, present) {
     const {samples} = activity, isLong = ageOf(samples[0], activity) > SHORT_SECONDS;
     const seconds = (isLong ? HOUR_SECONDS : SHORT_SECONDS) / BARS, span = isLong ? 'hour' : '10 minutes', unit = isLong ? 'a minute' : '10 seconds';
     const followed = count => (sample, previous) => sample.caughtUp && previous.caughtUp ? Math.max(0, count(sample, previous)) : 0;
@@ -43,19 +43,19 @@
       chart(id, barPath(heights, highest || 1), highest, total, name + ' in the last ' + span + ': ' + compact(total) + ', at most ' + compact(highest) + ' in ' + unit + '.');
     }
     for (const [id, name, valueOf] of [['linked', 'Links', sample => sample.links], ['pending', 'Waiting transactions', sample => sample.waiting]]) {
-      const values = samples.map(valueOf), highest = Math.max(...values), now = values[values.length - 1];
-      chart(id, linePath(activity, seconds, values, highest || 1), highest, now, name + ' in the last ' + span + ': now ' + compact(now) + ', at least ' + compact(Math.min(...values)) + ', at most ' + compact(highest) + '.');
+      const now = valueOf(present), values = samples.map(valueOf), highest = Math.max(now, ...values);
+      chart(id, linePath(activity, seconds, values, highest || 1), highest, now, name + ' in the last ' + span + ': now ' + compact(now) + ', at least ' + compact(Math.min(now, ...values)) + ', at most ' + compact(highest) + '.');
     }
     put('charts-title', 'Last ' + span);
     for (const start of document.querySelectorAll('.chart .start')) start.textContent = isLong ? '1 h ago' : '10 min ago';
   }
 
-  let drawnAt = 0, drawnEvery = 0;
-  async function showActivity() {
-    if (Date.now() - drawnAt < drawnEvery) return;
-    const activity = await get('/v1/activity');
-    if (!activity.samples.length) return;
-    drawnAt = Date.now();
-    drawnEvery = activity.stepSeconds * SECOND;
-    drawActivity(activity);
+  /* The samples are read once in each step; the figures of now come with each refresh. */
+  let activity, readAt = 0;
+  async function showActivity(status) {
+    if (!activity?.samples.length || Date.now() - readAt >= activity.stepSeconds * SECOND) {
+      activity = await get('/v1/activity');
+      readAt = Date.now();
+    }
+    if (activity.samples.length) drawActivity(activity, {links: status.links, waiting: status.waiting});
   }

@@ -3,7 +3,7 @@
     pending: 'pending: in no block yet', available: 'in a block that a heavier branch may still replace', justified: 'in a block that will soon be final',
     final: 'final: cannot be reverted', conflict: 'in conflict: a contradicting block is final elsewhere', dropped: 'dropped: in no block, and no longer valid'
   };
-  const HISTORY_COUNT = 20, RECORD_CHARACTERS = 600, NUMBERS = ['Height', 'Transactions', 'Fee', 'Amount', 'Sent', 'Received'];
+  const UNAVAILABLE = 503, HISTORY_COUNT = 20, RECORD_CHARACTERS = 600, NUMBERS = ['Height', 'Transactions', 'Fee', 'Amount', 'Sent', 'Received'];
   const full = (text, href) => [text, 'long id', href];
   const plain = text => [text, 'long'];
   const when = time => new Date(time).toLocaleString([], {hourCycle: 'h23', dateStyle: 'medium', timeStyle: 'medium'});
@@ -31,14 +31,17 @@
     };
   }
 
+  /* Never ends in half a character. */
+  const shortened = text => text.length > RECORD_CHARACTERS ? text.slice(0, RECORD_CHARACTERS).replace(/[\ud800-\udbff]$/, '') + '…' : text;
+
   /* The content of a record as text, or else as hexadecimal digits; always shortened. */
   function preview(hex) {
     const bytes = Uint8Array.from(hex.match(/../g) || [], pair => parseInt(pair, 16)), whole = ' (' + counted(bytes.length, 'byte') + ')';
     try {
       const text = new TextDecoder('utf-8', {fatal: true}).decode(bytes);
-      return (text.length > RECORD_CHARACTERS ? text.slice(0, RECORD_CHARACTERS) + '…' : text) + whole;
+      return isolated(shortened(text)) + whole;
     } catch (notText) {
-      return (hex.length > RECORD_CHARACTERS ? hex.slice(0, RECORD_CHARACTERS) + '…' : hex) + whole;
+      return shortened(hex) + whole;
     }
   }
 
@@ -76,7 +79,7 @@
     if (/^[0-9]+$/.test(text)) return '#block/' + text;
     if (/^[0-9a-f]{40}$/i.test(text)) return '#peer/' + text.toLowerCase();
     if (!/^[0-9a-f]{64}$/i.test(text)) return '#account/' + text.toLowerCase();
-    const isTransaction = await get('/v1/txs/' + text.toLowerCase()).then(() => true, () => false);
+    const isTransaction = await get('/v1/txs/' + text.toLowerCase()).then(() => true, error => error.status === UNAVAILABLE && get('/v1/blocks/' + text.toLowerCase()).then(() => false, () => true));
     return (isTransaction ? '#transaction/' : '#block/') + text.toLowerCase();
   }
 
@@ -108,7 +111,7 @@
     }));
   }
 
-  /* A block or transaction that is not final yet is read again with each refresh of the page. */
+  /* Everything but a final block or transaction is read again with each refresh of the page. */
   let isFoundSettled = true;
 
   async function showFound(isRefresh) {
@@ -121,17 +124,19 @@
       found = await view(...rest);
       put('found-note', '');
     } catch (error) {
-      isFoundSettled = !isSilence(error);
-      if (isRefresh && !isFoundSettled) return;
-      found = {title: isFoundSettled ? 'Not found' : 'No answer', facts: [], items: [], heads: []};
-      put('found-note', isFoundSettled ? error.message : 'The peer does not answer. This page retries automatically.');
+      const isSilent = isSilence(error), isUnavailable = error.status === UNAVAILABLE;
+      isFoundSettled = false;
+      if (isRefresh && isSilent) return;
+      found = {title: isSilent ? 'No answer' : isUnavailable ? 'Not available yet' : 'Not found', facts: [], items: [], heads: [], isSettled: !isSilent && !isUnavailable};
+      put('found-note', isSilent ? 'The peer does not answer. This page retries automatically.' : error.message);
     }
     if (location.hash !== place) return;
-    if (found.steps) isFoundSettled = !found.steps.length || found.isSettled;
+    isFoundSettled = !!found.isSettled;
     put('found-title', found.title);
     showSteps(found.steps || []);
     fill('facts', found.facts.map(([name, value]) => [[name, 'short'], value]), '');
-    if (!isRefresh) at('actions').replaceChildren(...(found.actions || []).map(([name, act]) => button(name, act)));
+    const actions = found.actions || [];
+    if (!isRefresh || actions.map(([name]) => name).join('') !== at('actions').textContent) at('actions').replaceChildren(...actions.map(([name, act]) => button(name, act)));
     showHeads(found.heads);
     at('facts-table').hidden = !found.facts.length;
     at('items-table').hidden = !found.items.length && !found.otherwise;

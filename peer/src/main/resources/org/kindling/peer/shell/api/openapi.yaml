@@ -685,7 +685,7 @@ components:
         height: {$ref: "#/components/schemas/Height"}
         mesh: {type: boolean}
         since: {$ref: "#/components/schemas/Time"}
-        pingMillis: {type: integer, minimum: 0, description: "absent until the first answer"}
+        pingMillis: {type: integer, minimum: 0, description: "latest round trip; absent until the first answer"}
         receivedBytes: {type: integer, minimum: 0, description: "size of all messages received on this link"}
         sentBytes: {type: integer, minimum: 0, description: "size of all messages sent on this link"}
       additionalProperties: false

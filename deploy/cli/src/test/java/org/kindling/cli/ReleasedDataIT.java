@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,22 +18,28 @@ import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.tracker.Patience;
 
 /**
- * Data directories written by release e0c625c: two validators, one closed cleanly and one killed with SIGKILL, and a
- * tracker.
+ * Files written by earlier releases.
+ *
+ * <ul>
+ *   <li>e0c625c: two validators, one closed cleanly and one killed with SIGKILL, and a tracker.
+ *   <li>9e8d7a8: a miner with frozen blocks and a snapshot; the validator of a private network with an encrypted
+ *       node key, and its export; an encrypted wallet.
+ * </ul>
  *
  * <p>The expected values are what that release itself reports for them.
  */
 final class ReleasedDataIT {
     private static final String ALICE = "kd1zn8063r65r7ahctzc4ej0pchfusza8z4kxj5tf";
     private static final String FOUNDER = "kd1danp0nfu49dkhj03w2f7j5eh982429qztx09yg";
+    private static final String ZOE = "kd1tdhdq6y6l0awy9a72lh77ulprfr2r0kpw0uhdd";
+    private static final String REFERENCE = "Beitrag für März";
     private static final int FINAL_HEIGHT = 59;
 
     @TempDir
     private Path folder;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        try (InputStream resource = ReleasedDataIT.class.getResourceAsStream("release-e0c625c.zip");
+    private void unpack(String release) throws IOException {
+        try (InputStream resource = ReleasedDataIT.class.getResourceAsStream("release-" + release + ".zip");
                 ZipInputStream zip = new ZipInputStream(resource)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path target = folder.resolve(entry.getName());
@@ -56,6 +61,7 @@ final class ReleasedDataIT {
         "killed, 62, 53e7e5afe337da1103e74a65b56b51c4a59ebf6dcac9277f4502ea17390a0733"
     })
     void everythingIsStillThere(String data, int height, String head) throws Exception {
+        unpack("e0c625c");
         try (Kindling peer = Kindling.start(folder, "peer", "--data", data, "--json")) {
             peer.ready();
             ApiClient api = Kindling.api(folder.resolve(data));
@@ -70,15 +76,14 @@ final class ReleasedDataIT {
             JsonNode founder = api.read("/v1/accounts/" + FOUNDER);
             assertThat(founder.path("balance").asLong()).isEqualTo(999_999_936);
             assertThat(founder.path("nextNonce").asLong()).isEqualTo(4);
-            Patience.until(
-                    "the history is indexed",
-                    () -> history(api).path("indexedTo").asInt() == height);
+            assertThat(history(api).path("indexedTo").asInt()).isEqualTo(height);
             assertThat(history(api).path("lines").findValuesAsText("received")).isEqualTo(List.of("30", "20", "10"));
         }
     }
 
     @Test
     void bothValidatorsContinueTheirChain() throws Exception {
+        unpack("e0c625c");
         try (Kindling tracker =
                         Kindling.start(folder, "tracker", "--data", "tracker", "--listen", "127.0.0.1:0", "--json");
                 Kindling closed = validator("closed", 1, tracker);
@@ -97,6 +102,86 @@ final class ReleasedDataIT {
                                 > FINAL_HEIGHT + 3);
             }
         }
+    }
+
+    @Test
+    void anOpenNetworkKeepsItsFrozenBlocksAndWhatIsInThem() throws Exception {
+        unpack("9e8d7a8");
+        try (Kindling peer = Kindling.start(folder, "peer", "--data", "open", "--json")) {
+            peer.ready();
+            ApiClient api = Kindling.api(folder.resolve("open"));
+
+            assertThat(api.read("/v1/head").path("id").asText())
+                    .isEqualTo("4ffee8921629c4327fdf97284739bcc297a93452cb26943ebfd9400b2556a9ff");
+            assertThat(api.read("/v1/blocks/1").path("id").asText())
+                    .isEqualTo("ba51a0a3d2e26b72070d6cd801d6df2db168caf901e5d10749a9968572f1a9e4");
+            JsonNode payment = api.read("/v1/accounts/" + ZOE + "/history").at("/lines/0");
+            assertThat(payment.path("received").asInt()).isEqualTo(60);
+            assertThat(payment.path("reference").asText()).isEqualTo(REFERENCE);
+            String stake = "kd17ykkdw90plgtkzmqv0d9uzyhxhneeg5mravyvy/"
+                    + "a73e07f420bafdfa49cc0c5730b2bb0c9ec8087121be8a8441cf86e6fcd3437c";
+            assertThat(api.read("/v1/stakes/" + stake).at("/leaving/0/units").asInt())
+                    .isEqualTo(1_000);
+            assertNothingWasRepaired(api);
+        }
+    }
+
+    @Test
+    void aPrivateNetworkContinuesWithItsMembersAndEncryptedKeys() throws Exception {
+        unpack("9e8d7a8");
+        try (Kindling peer = Kindling.start(
+                folder,
+                "peer",
+                "--data",
+                "private",
+                "--passphrase-file",
+                "passphrase",
+                "--validator",
+                "club/validator-1.wallet",
+                "--json")) {
+            assertThat(peer.ready().path("node").asText()).isEqualTo("8ae58b6fa5dcdd81af3b8ef4c873bd83a9434fff");
+            ApiClient api = Kindling.api(folder.resolve("private"));
+
+            JsonNode members = api.read("/v1/members").path("members");
+            assertThat(members.findValuesAsText("role")).containsExactly("admin", "validator", "member", "member");
+            assertThat(members.at("/3/name").asText()).isEqualTo("Zoë");
+            assertThat(api.read("/v1/accounts/" + ZOE).path("balance").asInt()).isEqualTo(25);
+            assertNothingWasRepaired(api);
+            CommandOutput paid = CommandOutput.by(
+                    "wallet",
+                    "send",
+                    file("alice.wallet"),
+                    "--to",
+                    FOUNDER + "=5",
+                    "--passphrase-file",
+                    file("passphrase"),
+                    "--data",
+                    file("private"),
+                    "--wait",
+                    "final");
+            assertThat(paid.exitCode()).as(paid.err()).isZero();
+        }
+    }
+
+    @Test
+    void anExportIsImported() throws Exception {
+        unpack("9e8d7a8");
+
+        CommandOutput imported =
+                CommandOutput.by("network", "import", file("club.export"), "--data", file("imported"), "--json");
+
+        assertThat(imported.out())
+                .as(imported.err())
+                .contains("dbd0903e4942a3ffa05ac7b92ee5472517319d263ae2c864d1f6b86c74fa4720");
+    }
+
+    private String file(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private static void assertNothingWasRepaired(ApiClient api) throws IOException {
+        assertThat(api.read("/v1/status").at("/repairs/latest"))
+                .allMatch(repair -> repair.path("ordinary").asBoolean());
     }
 
     private Kindling validator(String data, int number, Kindling tracker) throws Exception {

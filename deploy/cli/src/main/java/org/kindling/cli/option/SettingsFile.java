@@ -26,7 +26,7 @@ final class SettingsFile {
         }
     }
 
-    private static Properties parse(String text) throws IOException {
+    static Properties parse(String text) throws IOException {
         Properties file = new Repeating();
         try {
             file.load(new StringReader(text));

@@ -38,8 +38,9 @@ final class PeerCheck {
                 + (others > 0 ? ", of about " + Count.of(others, "other peer") : ""));
         lines.add("lose the tracker? " + independence.path("words").asText());
         JsonNode survival = independence.path("survival");
-        if (others > 0) {
-            lines.add("if 80 % vanish    somebody to call is left with a chance of " + percent(survival.path("own"))
+        // Four fifths of a single peer are none, which any network survives.
+        if (others > 1 && survival.has("own")) {
+            lines.add("if 80 % vanish    a peer to dial is left with a chance of " + percent(survival.path("own"))
                     + " ("
                     + percent(survival.path("ownByGroup"))
                     + " if whole network groups go), and the network stays one with "
@@ -58,7 +59,16 @@ final class PeerCheck {
             lines.add("repair            " + words(repair));
             lines.add("                  " + repair.path("remedy").asText());
         }
+        if (!unchecked(status).isEmpty()) {
+            lines.add("not checked       " + String.join(", ", unchecked(status))
+                    + ": the peer runs an older release, which does not report them");
+        }
         return lines;
+    }
+
+    /** What an older peer leaves out, so that silence does not mean health. Every later one has an {@code index}. */
+    private static List<String> unchecked(JsonNode status) {
+        return status.has("index") ? List.of() : List.of("index", "repairs", "load");
     }
 
     /** What was repaired in the data directory since the start, without what is normal after a crash. */
@@ -243,7 +253,7 @@ final class PeerCheck {
                 Optional.of(new Complaint(
                         Reason.STALE_TIP,
                         "no block has come for much too long",
-                        "see whether anybody makes blocks, and whether the clock is right: " + way.state()));
+                        "check that a peer makes blocks, and that the clock is right: " + way.state()));
             case "reachability" ->
                 Optional.of(new Complaint(Reason.NOT_REACHABLE, "it seems that others cannot call it", way.state()));
             default -> Optional.empty();
@@ -256,6 +266,9 @@ final class PeerCheck {
         figures.set("independence", independence);
         if (status.has("repairs")) {
             figures.set("repairs", status.path("repairs"));
+        }
+        if (!unchecked(status).isEmpty()) {
+            unchecked(status).forEach(figures.putArray("unchecked")::add);
         }
         return figures;
     }

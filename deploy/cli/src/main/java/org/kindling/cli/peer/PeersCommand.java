@@ -67,7 +67,8 @@ public final class PeersCommand implements Runnable {
         if (rows.isEmpty()) {
             printer.line("no links yet; 'kindling status' shows what is being tried");
         } else {
-            printer.table(List.of("node", "direction", "remote", "height", "round trip", "agent"), rows);
+            // An older peer does not tell its height to the source of its blocks.
+            printer.table(List.of("node", "direction", "remote", "height at least", "round trip", "agent"), rows);
         }
     }
 

@@ -20,6 +20,23 @@ class PeerCheckTest {
                     + "'peers':10,'survival':{'own':0.999,'ownByGroup':0.5,'network':1.0}}}}";
 
     @Test
+    void olderPeerIsNotCalledHealthyInWhatItDoesNotReport() throws JsonProcessingException {
+        DoctorReport older = PeerCheck.of(status(FIT), true);
+        DoctorReport later = PeerCheck.of(status("{'index':{'complete':true}," + FIT.substring(1)), true);
+
+        assertThat(older.lines()).anyMatch(line -> line.startsWith("not checked"));
+        assertThat(older.figures().path("unchecked")).hasSize(3);
+        assertThat(later.lines()).noneMatch(line -> line.startsWith("not checked"));
+    }
+
+    @Test
+    void noChanceOfSurvivalIsClaimedForASingleOtherPeer() throws JsonProcessingException {
+        assertThat(PeerCheck.of(status(FIT.replace("'peers':10", "'peers':2")), true)
+                        .lines())
+                .noneMatch(line -> line.contains("80 %"));
+    }
+
+    @Test
     void nothingAilsAPeerWithLinksThoughItsTrackerIsGone() throws JsonProcessingException {
         DoctorReport doctorReport = PeerCheck.of(status(FIT), true);
 

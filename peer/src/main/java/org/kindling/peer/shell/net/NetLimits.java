@@ -31,6 +31,34 @@ public record NetLimits(
         long stallMillis,
         long farewellMillis,
         int annexMax) {
+    /** With the standard {@code handshakeTasksMax}. */
+    public NetLimits(
+            long handshakeMillis,
+            int strangersMax,
+            int acceptsPerSecond,
+            int acceptsBurst,
+            int hostAcceptsPerSecond,
+            int hostAcceptsBurst,
+            int hostsMax,
+            long sendQueueBytesMax,
+            long stallMillis,
+            long farewellMillis,
+            int annexMax) {
+        this(
+                handshakeMillis,
+                strangersMax,
+                standard().handshakeTasksMax(),
+                acceptsPerSecond,
+                acceptsBurst,
+                hostAcceptsPerSecond,
+                hostAcceptsBurst,
+                hostsMax,
+                sendQueueBytesMax,
+                stallMillis,
+                farewellMillis,
+                annexMax);
+    }
+
     public static NetLimits standard() {
         return new NetLimits(
                 /* handshakeMillis= */ 10_000,

@@ -48,6 +48,7 @@ public final class ShutdownSignal {
         prepare(() -> {
             if (!isStarted) {
                 System.err.println("kindling: stopped before it was ready");
+                Failures.interrupted();
                 Leftovers.remove();
                 Runtime.getRuntime().halt(ExitCode.OK.code());
             }
@@ -82,6 +83,7 @@ public final class ShutdownSignal {
             isEnding = stopper == null;
         }
         if (stopper == null) {
+            Failures.interrupted();
             // What fails from now on, fails because the process ends.
             System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
             Leftovers.remove();

@@ -3,6 +3,9 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +82,21 @@ final class StopIT {
 
             assertThat(stop(folder.resolve("t")).exitCode()).isZero();
             assertThat(tracker.end().exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void interruptedCommandEndsWithJson() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Kindling status = Kindling.start(
+                        folder, "status", "--ready", "--json", "--api", "http://127.0.0.1:" + silent.getLocalPort())) {
+            silent.setSoTimeout(240_000);
+            try (Socket asked = silent.accept()) {
+                Kindling.Said said = status.interrupt();
+
+                JsonNode failure = new CommandOutput(said.exitCode(), said.out(), said.err()).failure();
+                assertThat(failure.path("reason").asText()).isEqualTo("interrupted");
+            }
         }
     }
 

@@ -52,7 +52,7 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw new CommandFailed(
                     ExitCode.VERIFICATION_FAILED,
-                    "'" + file + "' is not a statement of 'kindling network go-on', or is damaged" + RESEND,
+                    "'" + file + "' is not a statement of 'kindling network recover', or is damaged" + RESEND,
                     e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + Await.reason(e), e);

@@ -19,6 +19,8 @@ import org.kindling.cli.ShutdownSignal;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.ListenFailure;
 import org.kindling.cli.node.StartFailed;
+import org.kindling.cli.node.StopRequest;
+import org.kindling.cli.node.Stopper;
 import org.kindling.cli.option.CertificateOption;
 import org.kindling.cli.option.ClusterOption;
 import org.kindling.cli.option.HostPort;
@@ -183,12 +185,15 @@ public final class TrackerCommand implements Runnable {
             Optional<TrackerAdministration.Opened> opened = administer(administration, tracker, adminAt);
             administration.storeRequested(printer);
             HangupSignal.handle(() -> reload(administration, tracker, printer));
+            Optional<Stopper> watch =
+                    Optional.ofNullable(data).map(folder -> new StopRequest(folder).watch(ShutdownSignal::stop));
             announce(tracker, opened, printer);
             printer.message(administration.describe());
             printer.message(
                     "peers use it with: kindling peer --network SPEC --tracker " + tracker.url() + " --data DIR");
             scope(TrackerUrl.parse(tracker.url()), at.host()).ifPresent(printer::message);
             ShutdownSignal.await();
+            watch.ifPresent(Stopper::stop);
             Await.result(tracker.close(), "the tracker did not stop");
         } catch (StartFailed e) {
             throw failure(e, "--listen", at);

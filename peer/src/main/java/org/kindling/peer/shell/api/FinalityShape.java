@@ -161,7 +161,7 @@ final class FinalityShape {
             case LEAK ->
                 "finality resumes when enough validators are online again, or when the offline ones have lost enough weight";
             case OPERATOR ->
-                "finality resumes when enough validators are online again, or when the operators declare the others permanently offline (kindling network go-on)";
+                "finality resumes when enough validators are online again, or when the operators declare the others permanently offline (kindling network recover)";
         };
     }
 }

@@ -94,6 +94,7 @@ public final class Main {
     /** Runs one command line and exits with its exit code. */
     public static void main(String[] args) {
         ShutdownSignal.install();
+        Printer.preferUtf8();
         NativeTls.install();
         // Netty's events for the flight recorder load it into every process.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");

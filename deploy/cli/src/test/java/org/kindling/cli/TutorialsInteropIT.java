@@ -127,7 +127,7 @@ final class TutorialsInteropIT {
                             "wallet",
                             "send",
                             "my.wallet",
-                            "--notarise",
+                            "--notarize",
                             "homework.txt",
                             "--data",
                             "me",

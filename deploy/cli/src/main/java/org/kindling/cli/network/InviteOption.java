@@ -96,7 +96,8 @@ final class InviteOption {
             }
             return url.text();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailed(ExitCode.USAGE, "--tracker is '" + text + "': " + e.getMessage(), e);
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--tracker is '" + TrackerUrl.withoutKey(text) + "': " + e.getMessage(), e);
         }
     }
 }

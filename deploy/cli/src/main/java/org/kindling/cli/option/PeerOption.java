@@ -16,7 +16,6 @@ import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.peer.PeerFolderProbe;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
-import org.kindling.peer.shell.disk.BearerToken;
 import org.kindling.peer.shell.disk.PeerFolder;
 import org.kindling.peer.shell.disk.TextFile;
 import org.kindling.protocol.identity.NodeId;
@@ -65,8 +64,8 @@ public final class PeerOption {
     public <T> T change(TokenOption token, Question<T> question) {
         Optional<Path> folder = folder();
         String url = url();
-        if (token.file().isPresent()) {
-            return run(question, new ApiClient(url, token(token.file().get())));
+        if (token.token().isPresent()) {
+            return run(question, new ApiClient(url, token.token().get()));
         }
         Path directory = folder.orElseThrow(() -> new CommandFailed(
                 ExitCode.USAGE,
@@ -153,15 +152,6 @@ public final class PeerOption {
 
     private boolean isTyped(String option) {
         return command.commandLine().getParseResult().hasMatchedOption(option);
-    }
-
-    private static String token(Path file) {
-        try {
-            return BearerToken.copied(file);
-        } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--token-file is '" + file + "', which cannot be read: " + Await.reason(e), e);
-        }
     }
 
     private static String read(Path folder, String name) {

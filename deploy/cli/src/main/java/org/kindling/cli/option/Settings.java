@@ -58,7 +58,7 @@ public final class Settings implements IDefaultValueProvider {
             "--reference",
             "--payment",
             "--record",
-            "--notarise",
+            "--notarize",
             "--invite",
             "--nonce",
             "--again",

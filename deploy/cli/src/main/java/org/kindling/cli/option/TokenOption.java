@@ -22,10 +22,6 @@ public final class TokenOption {
     /** Rationale: a descriptor can be read only once, and a command may make several changes. */
     private @Nullable String token;
 
-    Optional<Path> file() {
-        return Optional.ofNullable(file);
-    }
-
     /** The token in the file; empty if no file is named. */
     Optional<String> token() {
         if (token == null && file != null) {

@@ -33,7 +33,7 @@ final class PayloadOption {
     private @Nullable Path record;
 
     @Option(
-            names = {"--notarise", "--notarize"},
+            names = {"--notarize", "--notarise"},
             paramLabel = "FILE",
             description = "Store the SHA-256 hash of this file in the ledger.")
     private @Nullable Path notarized;

@@ -20,6 +20,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberName;
 
 /**
  * Where the members and the used invitations come from. The index names the transactions that have changed membership,
@@ -62,7 +63,7 @@ final class MemberHistory {
             Grant grant = join.credential().grant();
             invitations.put(grant.content().invitation(), grant);
             origin(transaction.body().sender(), "invitation")
-                    .put("name", grant.content().name())
+                    .put("name", MemberName.shown(grant.content().name()))
                     .put("invitation", grant.content().invitation().hex())
                     .put("joined", line.time().toString());
         } else if (transaction.body().payload() instanceof Payload.ChangeMember change) {

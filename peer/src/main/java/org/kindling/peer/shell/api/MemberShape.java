@@ -18,6 +18,7 @@ import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipCodec;
 import org.kindling.protocol.membership.MembershipRules;
@@ -123,7 +124,7 @@ final class MemberShape {
                 .put("role", content.role().word())
                 .put("uses", content.uses())
                 .put("lastHeight", content.last().value())
-                .put("name", content.name())
+                .put("name", MemberName.shown(content.name()))
                 .put("approvedBy", approvals(grant.approvals()));
     }
 
@@ -137,7 +138,7 @@ final class MemberShape {
                 .put("member", member.hex())
                 .put("role", content.role().word())
                 .put("invitation", content.invitation().hex())
-                .put("name", content.name())
+                .put("name", MemberName.shown(content.name()))
                 .put("approvedBy", approvals(join.credential().grant().approvals()));
     }
 

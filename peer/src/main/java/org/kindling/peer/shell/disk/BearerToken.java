@@ -35,14 +35,9 @@ public final class BearerToken {
         return token.matches("[0-9a-f]{" + 2 * BYTES + "}") ? Optional.of(token) : Optional.empty();
     }
 
-    /** The content of a token file or of a copy, which may be no valid token. */
-    public static String copied(Path file) throws IOException {
-        return TextFile.value(file).toLowerCase(Locale.ROOT);
-    }
-
     private static String content(Path file) throws IOException {
         try {
-            return copied(file);
+            return TextFile.value(file).toLowerCase(Locale.ROOT);
         } catch (TextFile.NotText e) {
             return "";
         }

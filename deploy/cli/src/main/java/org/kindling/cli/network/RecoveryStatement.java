@@ -50,9 +50,12 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
             }
             return recoveryStatement;
         } catch (JsonProcessingException | IllegalArgumentException e) {
+            String where = e instanceof JsonProcessingException syntax && syntax.getLocation() != null
+                    ? " (line " + syntax.getLocation().getLineNr() + " is not JSON)"
+                    : "";
             throw new CommandFailed(
                     ExitCode.VERIFICATION_FAILED,
-                    "'" + file + "' is not a statement of 'kindling network recover', or is damaged" + RESEND,
+                    "'" + file + "' is not a statement of 'kindling network recover', or is damaged" + where + RESEND,
                     e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + Await.reason(e), e);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
@@ -118,10 +119,12 @@ public final class ClusterOption {
             boolean isWritten = text.codePoints()
                     .allMatch(character -> Character.isWhitespace(character)
                             || (Character.isDefined(character) && !Character.isISOControl(character)));
-            if (isWritten && !Printable.typed(text).equals(text.strip())) {
+            if (isWritten
+                    && !Printable.typed(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                            .equals(text.strip())) {
                 // The secret stays as it is, because trackers of earlier releases in the same cluster use these bytes.
-                LOG.warn("--cluster-secret has invisible characters or letters with separate accents; copy its file to"
-                        + " the other hosts, because typing it there gives another secret");
+                LOG.warn("--cluster-secret has characters that look like others, such as no-break spaces or separate"
+                        + " accents; copy its file to the other hosts, because typing it there gives another secret");
             }
             return isWritten ? text.getBytes(StandardCharsets.UTF_8) : content;
         } catch (TextFile.NotText binary) {

@@ -12,6 +12,8 @@ import org.kindling.cli.option.Count;
 import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.peer.shell.api.ApiException;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -79,14 +81,32 @@ final class WalletCancelCommand implements Runnable {
         Hash cancelled = id == null ? Hash.ZERO : TxCommand.id(id);
         KeyPair key = passphrase.readAny(wallet);
         submission.prepare(printer);
-        Submission.Result result = WalletFile.exclusively(
-                NodeKey.file(wallet),
-                () -> submission.submit(client -> new SignedPayload(sign(client, key, cancelled), Optional.empty())));
+        Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key, cancelled));
         if (id != null) {
             result.shape().put("cancels", cancelled.hex());
             printer.message("transaction " + cancelled.hex() + " is cancelled once this one is final");
         }
         submission.finish(result, printer, payment -> "");
+    }
+
+    private Submission.Result submit(KeyPair key, Hash cancelled) {
+        try {
+            return submission.submit(client -> new SignedPayload(sign(client, key, cancelled), Optional.empty()));
+        } catch (CommandFailed e) {
+            // Peers that can replace a transaction without a fee also describe it in this refusal.
+            if (id != null
+                    && e.getCause() instanceof ApiException refused
+                    && refused.slug().equals(Fault.CONFLICTING_TRANSACTION.slug())
+                    && !refused.problem().has("rivalFee")) {
+                throw peerTooOld(cancelled);
+            }
+            throw e;
+        }
+    }
+
+    private static CommandFailed peerTooOld(Hash cancelled) {
+        return refusal(cancelled, "cannot be replaced, because this peer is too old for that; update it")
+                .because("peer-too-old");
     }
 
     private Transaction sign(ApiClient client, KeyPair key, Hash cancelled) throws IOException {
@@ -121,8 +141,7 @@ final class WalletCancelCommand implements Runnable {
             throw refusal(cancelled, "was signed by " + sender + "; only that wallet can cancel it");
         }
         if (!found.has("expiry") && found.path("fee").asLong() == 0) {
-            throw refusal(cancelled, "pays no fee, and this peer is too old to replace such a one; update the peer")
-                    .because("peer-too-old");
+            throw peerTooOld(cancelled);
         }
         return found;
     }

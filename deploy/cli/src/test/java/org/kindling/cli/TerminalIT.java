@@ -1,0 +1,44 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Secrets that are typed on a real terminal, under a locale that has only ASCII. */
+@Tag("processes")
+final class TerminalIT {
+    private static final String ON_TERMINAL =
+            "LC_ALL=C SHELL=/bin/sh script -qec \"$(printf \"'%s' \" \"$@\")\" /dev/null < keys";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void pastedWordsAndATypedPassphraseGiveAWalletThatOnlyThisPassphraseOpens() throws Exception {
+        CommandOutput created =
+                CommandOutput.by("wallet", "new", folder.resolve("a").toString(), "--words");
+
+        Kindling.Said restored = typing(created.err() + "пароль\nпароль\n", "wallet", "restore", "b", "--encrypt");
+
+        assertThat(restored.out()).contains(created.out().strip());
+        assertThat(decrypt("собака").err()).contains("is wrong");
+        assertThat(decrypt("пароль").err()).contains("not encrypted any more").doesNotContain("warning");
+    }
+
+    private CommandOutput decrypt(String passphrase) throws Exception {
+        Path file = Files.writeString(folder.resolve("passphrase"), passphrase);
+        return CommandOutput.by(
+                "wallet", "passphrase", folder.resolve("b").toString(), "--remove", "--passphrase-file=" + file);
+    }
+
+    private Kindling.Said typing(String keys, String... arguments) throws Exception {
+        Files.writeString(folder.resolve("keys"), keys);
+        return Kindling.start(List.of("sh", "-c", ON_TERMINAL, "sh"), folder, arguments)
+                .end();
+    }
+}

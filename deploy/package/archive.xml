@@ -4,6 +4,7 @@
   <id>archive</id>
   <formats>
     <format>tar.gz</format>
+    <format>zip</format>
   </formats>
   <baseDirectory>kindling-${project.version}</baseDirectory>
   <fileSets>

@@ -324,6 +324,12 @@ final class LauncherIT {
         assertThat(output(start(Map.of(variable, locale), launcher, "version"))).endsWith(used + "\n");
     }
 
+    @Test
+    void theLauncherForWindowsGivesAPeerTheSameMemoryOptions() throws IOException {
+        assertThat(Files.readString(sources().resolve("deploy/package/kindling.cmd")))
+                .contains(String.join(" ", PeerProcess.MEMORY_OPTIONS).replaceFirst(" -XX:TrimNative\\S+", ""));
+    }
+
     private void touchSources() throws IOException {
         Files.setLastModifiedTime(
                 root.resolve("pom.xml"), FileTime.from(Instant.now().plus(Duration.ofDays(1))));

@@ -1,0 +1,72 @@
+@echo off
+rem kindling: starts Kindling on Windows. Installed as HOME\bin\kindling.cmd beside HOME\kindling.jar and HOME\lib.
+rem
+rem JAVA_HOME            the Java to use; if it is missing or older than 17, the java on the PATH
+rem KINDLING_JAVA_OPTS   JVM options, separated by blanks, in place of the defaults below
+rem
+rem The script "kindling" beside this one explains the options. Windows has no native cryptography, so peers keep the
+rem optimising compiler. No variable here starts with KINDLING_, because the program reads those as settings.
+setlocal EnableExtensions DisableDelayedExpansion
+for %%d in ("%~dp0..") do set "k_home=%%~fd"
+
+set k_major=0
+if not defined JAVA_HOME goto on_path
+set "k_java=%JAVA_HOME:"=%\bin\java.exe"
+call :read_version
+if %k_major% geq 17 goto found
+:on_path
+set k_java=
+for %%j in (java.exe) do set "k_java=%%~$PATH:j"
+call :read_version
+if %k_major% geq 17 goto found
+echo kindling: Java 17 or newer is missing. Install it, such as from https://adoptium.net, or set JAVA_HOME.>&2
+exit /b 1
+
+:found
+set "k_jar=%k_home%\kindling.jar"
+if "%~1"=="peer" set "k_jar=%k_home%\lib\kindling-peer-command.jar"
+
+set k_options=--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:+DisplayVMOutputToStderr
+if %k_major% geq 22 set k_options=%k_options% --enable-native-access=ALL-UNNAMED
+if %k_major% geq 23 set k_options=%k_options% --sun-misc-unsafe-memory-access=allow
+
+rem Options that the JVM reads by itself. Copied late and without quotation marks, so that their ampersands stay text.
+setlocal EnableDelayedExpansion
+set "k_user=- !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS!"
+set "k_user=%k_user:"=%"
+set "k_rest=%k_user:-Xlog=%"
+set "k_rest=%k_rest:-verbose=%"
+set k_log=
+if "%k_rest%"=="%k_user%" set k_log=-Xlog:all=off:stdout -Xlog:all=warning:stderr
+set "k_rest=%k_user:+UseParallelGC=%"
+set "k_rest=%k_rest:+UseG1GC=%"
+set "k_rest=%k_rest:+UseZGC=%"
+set "k_rest=%k_rest:+UseShenandoahGC=%"
+set "k_rest=%k_rest:+UseEpsilonGC=%"
+set "k_rest=%k_rest:-UseSerialGC=%"
+set "k_rest=%k_rest:VMOptionsFile=%"
+set "k_rest=%k_rest:XX:Flags=%"
+set "k_rest=%k_rest: @=%"
+set k_collector=
+if "%k_rest%"=="%k_user%" set k_collector=-XX:+UseSerialGC
+endlocal & set "k_options=%k_options% %k_log%" & set "k_collector=%k_collector%"
+
+if defined KINDLING_JAVA_OPTS goto start
+if not defined k_collector goto start
+set k_options=%k_options% -XX:+IgnoreUnrecognizedVMOptions %k_collector%
+if "%~1"=="tracker" set k_options=%k_options% -Xms16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30
+if "%~1"=="peer" set k_options=%k_options% -Xms16m -XX:NewRatio=4 -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=20 -XX:-ShrinkHeapInSteps -XX:MarkSweepDeadRatio=0 -Dkindling.adaptiveHeap=true
+
+:start
+"%k_java%" %k_options% %KINDLING_JAVA_OPTS% -cp "%k_jar%" org.kindling.cli.Main %*
+exit /b %ERRORLEVEL%
+
+rem Sets k_major to the version of k_java, which prints: NAME full version "17.0.1+2". This starts no JVM.
+:read_version
+set k_major=0
+if not defined k_java exit /b
+if not exist "%k_java%" exit /b
+set k_version=0
+for /f "tokens=2,4" %%a in ('call "%k_java%" -fullversion 2^>^&1') do if "%%a"=="full" set "k_version=%%~b"
+for /f "delims=.-+" %%v in ("%k_version%") do set "k_major=%%v"
+exit /b

@@ -21,6 +21,11 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Provided, so that the container image contains neither beside the installation. -->
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -86,6 +91,9 @@
                   <fileset dir="${kindling.root}" includes="LICENSE"/>
                 </copy>
                 <copy file="kindling" todir="${kindling.home}/bin"/>
+                <copy file="kindling.cmd" todir="${kindling.home}/bin"/>
+                <fixcrlf file="${kindling.home}/bin/kindling.cmd" eol="crlf"/>
+                <copy file="image/kindling" todir="${project.build.directory}/image/usr/local/bin"/>
                 <mkdir dir="${kindling.home}/share/bash-completion/completions"/>
                 <java jar="${kindling.home}/kindling.jar" fork="true" failonerror="true"
                       output="${kindling.home}/share/bash-completion/completions/kindling">
@@ -226,9 +234,8 @@
                     <image>${kindling.image.base}</image>
                   </from>
                   <to>
-                    <image>kindling</image>
+                    <image>kindling:${project.version}</image>
                     <tags>
-                      <tag>${project.version}</tag>
                       <tag>latest</tag>
                     </tags>
                   </to>
@@ -242,6 +249,7 @@
                         <into>/opt/kindling</into>
                         <excludes>
                           <exclude>share/**</exclude>
+                          <exclude>bin/*.cmd</exclude>
                         </excludes>
                       </path>
                       <path>
@@ -254,7 +262,14 @@
                         <file>/opt/kindling/bin/kindling</file>
                         <mode>755</mode>
                       </permission>
-                      <!-- A new volume takes over the permissions; the user below must be able to write to it. -->
+                      <permission>
+                        <file>/usr/local/bin/kindling</file>
+                        <mode>755</mode>
+                      </permission>
+                      <!--
+                        A new volume takes over the permissions and the owner, root. The user below must be able to create
+                        a directory in it, because a peer needs one that is its own.
+                      -->
                       <permission>
                         <file>/data</file>
                         <mode>777</mode>
@@ -264,6 +279,10 @@
                   <container>
                     <entrypoint>/opt/kindling/bin/kindling</entrypoint>
                     <user>10001:10001</user>
+                    <environment>
+                      <!-- The default data directory is on the volume too. -->
+                      <XDG_DATA_HOME>/data</XDG_DATA_HOME>
+                    </environment>
                     <workingDirectory>/data</workingDirectory>
                     <volumes>
                       <volume>/data</volume>

@@ -25,7 +25,9 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: peer
-          image: kindling
+          # Loaded into the nodes, or pushed to a registry, whose name then goes before this one.
+          image: kindling:0.1.0-SNAPSHOT
+          imagePullPolicy: IfNotPresent
           args: [peer, --data, /data/peer, --listen, "0.0.0.0:7000"]
           env:
             - name: KINDLING_JOIN

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.option.Settings;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
@@ -42,6 +44,16 @@ final class ContainerFilesTest {
                 .hasSize(1)
                 .allSatisfy(container -> assertParsed((List<?>) ((Map<?, ?>) container).get("args")));
         assertKnownVariables("kubernetes.yaml");
+    }
+
+    /** Without a tag, Kubernetes always asks a registry. */
+    @ParameterizedTest
+    @ValueSource(strings = {"compose.yaml", "kubernetes.yaml"})
+    void theImageHasTheVersionOfTheBuild(String name) throws Exception {
+        String version = Files.readString(file("../pom.xml")).replaceFirst("(?s).*?<version>(.*?)</version>.*", "$1");
+
+        assertThat(Files.readAllLines(file(name)).stream().map(String::strip).filter(line -> line.startsWith("image:")))
+                .containsOnly("image: kindling:" + version);
     }
 
     private static void assertParsed(List<?> command) {

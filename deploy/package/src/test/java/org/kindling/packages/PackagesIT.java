@@ -1,6 +1,7 @@
 package org.kindling.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,10 +18,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 /**
- * The archive and the Debian package in a new Debian system, which has Java but neither the source tree nor Maven.
- * Needs root and debootstrap. All commands run in a network of their own.
+ * The archive, the Debian package and the image in a new Debian system, which has Java but neither the source tree nor
+ * Maven. Needs root and debootstrap. All commands run in a network of their own.
  */
 @Tag("interop")
 final class PackagesIT {
@@ -68,6 +71,36 @@ final class PackagesIT {
             ExecStart=/bin/bash -ex /opt/operator/page.sh
             [Install]
             WantedBy=multi-user.target
+            """;
+
+    /** Continues the operating page, which leaves both services enabled and running. */
+    private static final String ADMINISTRATION = """
+            value() { systemctl show --value --property "$1" kindling-tracker; }
+            mkdir /etc/systemd/system/kindling-tracker.service.d
+            printf '[Service]\\nLimitNOFILE=4321\\n' >/etc/systemd/system/kindling-tracker.service.d/override.conf
+            before=$(value MainPID)
+            printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin /usr/sbin/policy-rc.d
+            dpkg --install kindling.deb
+            rm /usr/sbin/policy-rc.d
+            test "$(value MainPID)" = "$before"
+            dpkg --install kindling.deb
+            test "$(value MainPID)" != "$before"
+            test "$(value LimitNOFILE) $(value User) $(value UnitFileState)" = '4321 kindling enabled'
+            dpkg --purge kindling
+            test "$(value MainPID)" = 0
+            test -z "$(find /etc/systemd/system -type l -name 'kindling-*')"
+            """;
+
+    /** Runs the peer of the Compose file, whose command line is in the arguments, until its status has the address. */
+    private static final String RUN_CONTAINER = """
+            cd /data
+            export KINDLING_ADVERTISE=203.0.113.80:7000 KINDLING_NETWORK=/opt/network.spec
+            "$@" &
+            until kindling status --data /data/peer --json 2>/dev/null | grep "$KINDLING_ADVERTISE"; do
+                kill -0 $! || exit 1
+            done
+            kill $!
+            wait $!
             """;
 
     private static Path system;
@@ -119,6 +152,7 @@ final class PackagesIT {
                 "--duration=5s");
 
         assertThat(result).contains("ok");
+        assertThat(folder.resolve("bin/kindling.cmd")).content().contains("\r\n");
         assertThat(folder.resolve("LICENSE")).exists();
         assertThat(folder.resolve("share/man/man1/kindling-peer.1")).exists();
     }
@@ -147,7 +181,7 @@ final class PackagesIT {
     void theCommandsOfTheOperatingPageWork() throws Exception {
         Path folder = Files.createDirectories(system.resolve("opt/operator"));
         Files.copy(packaged(".deb"), folder.resolve("kindling.deb"));
-        Files.writeString(folder.resolve("page.sh"), String.join("\n", commands()));
+        Files.writeString(folder.resolve("page.sh"), String.join("\n", commands()) + "\n" + ADMINISTRATION);
         Files.writeString(system.resolve("etc/systemd/system/page.service"), PAGE_SERVICE);
         run("chroot", system.toString(), "systemctl", "enable", "page.service");
 
@@ -164,7 +198,53 @@ final class PackagesIT {
                 .start();
 
         assertThat(machine.waitFor()).as(() -> read(folder.resolve("page.log"))).isZero();
-        inSystem("root", "dpkg", "--purge", "kindling");
+    }
+
+    /**
+     * The layers of the image on top of this system, in place of a base image. Their {@code /data} is what a new volume
+     * starts as.
+     */
+    @Test
+    void theImageRunsThePeerOfTheComposeFileAsItsOwnUser(@TempDir Path image) throws Exception {
+        assumeTrue(System.getProperty("kindling.image.base", "").equals("scratch"), "needs an image without a base");
+        run("tar", "-xf", packaged("-image.tar").toString(), "-C", image.toString());
+        Object manifest = ((List<?>) yaml(image.resolve("manifest.json"))).get(0);
+        Object config = at(yaml(image.resolve(at(manifest, "Config").toString())), "config");
+        Object peer = at(yaml(Path.of("image/compose.yaml")), "services", "peer");
+        List<String> command = new ArrayList<>(List.of("sh", "-c", RUN_CONTAINER, "sh"));
+        command.addAll(words(at(config, "Entrypoint")));
+        command.addAll(words(at(peer, "command")));
+        try {
+            for (String layer : words(at(manifest, "Layers"))) {
+                run("tar", "--numeric-owner", "-xzf", image.resolve(layer).toString(), "-C", system.toString());
+            }
+            inSystem("root", "kindling", "network", "create", "village", "--out", "/opt/village");
+            inSystem("root", "install", "--mode=644", "/opt/village/network.spec", "/opt");
+
+            inSystem(at(config, "User").toString(), command.toArray(String[]::new));
+        } finally {
+            inSystem("root", "rm", "-rf", "/usr/local/bin/kindling", "/opt/kindling", "/data");
+        }
+
+        assertThat(words(at(manifest, "RepoTags"))).contains(at(peer, "image").toString());
+        assertThat(at(peer, "environment", "KINDLING_ADVERTISE")).isNotNull();
+    }
+
+    /** JSON is YAML too. */
+    private static Object yaml(Path file) throws IOException {
+        return new Yaml().load(Files.readString(file));
+    }
+
+    private static Object at(Object document, String... keys) {
+        Object value = document;
+        for (String key : keys) {
+            value = ((Map<?, ?>) value).get(key);
+        }
+        return value;
+    }
+
+    private static List<String> words(Object list) {
+        return ((List<?>) list).stream().map(Object::toString).toList();
     }
 
     private static List<String> commands() throws IOException {

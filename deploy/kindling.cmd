@@ -29,10 +29,11 @@ popd
 if not %k_result%==0 goto failed
 
 set k_build=windows-%RANDOM%-%RANDOM%
-mkdir "%k_target%\%k_build%\bin" || goto failed
-move "%k_target%\quick\kindling.jar" "%k_target%\%k_build%\kindling.jar" >nul || goto failed
-move "%k_target%\quick\lib" "%k_target%\%k_build%\lib" >nul || goto failed
-copy "%k_root%\deploy\package\kindling.cmd" "%k_target%\%k_build%\bin" >nul || goto failed
+mkdir "%k_target%\%k_build%\bin"
+move "%k_target%\quick\kindling.jar" "%k_target%\%k_build%\kindling.jar" >nul
+move "%k_target%\quick\lib" "%k_target%\%k_build%\lib" >nul
+copy "%k_root%\deploy\package\kindling.cmd" "%k_target%\%k_build%\bin" >nul
+for %%f in (kindling.jar lib bin\kindling.cmd) do if not exist "%k_target%\%k_build%\%%f" goto failed
 >"%k_current%" echo %k_build%
 rem A directory cannot be renamed while a process has one of its jars open.
 for /d %%b in ("%k_target%\windows-*") do if not "%%~nxb"=="%k_build%" (

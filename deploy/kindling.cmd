@@ -35,17 +35,20 @@ move "%k_target%\quick\lib" "%k_target%\%k_build%\lib" >nul
 copy "%k_root%\deploy\package\kindling.cmd" "%k_target%\%k_build%\bin" >nul
 for %%f in (kindling.jar lib bin\kindling.cmd) do if not exist "%k_target%\%k_build%\%%f" goto failed
 >"%k_current%" echo %k_build%
-rem A directory cannot be renamed while a process has one of its jars open.
-for /d %%b in ("%k_target%\windows-*") do if not "%%~nxb"=="%k_build%" (
-    move "%%~b" "%k_target%\unused" >nul 2>&1
-    if exist "%k_target%\unused" rmdir /s /q "%k_target%\unused"
-)
+for /d %%b in ("%k_target%\windows-*") do call :remove %%~nxb
 if "%~1"=="build" exit /b 0
 
 :start
 rem Without "call", which would expand the arguments again; this script ends here.
 "%k_target%\%k_build%\bin\kindling.cmd" %*
 exit /b %ERRORLEVEL%
+
+:remove
+rem Removes an earlier build, unless it runs: a directory cannot be renamed while a process has one of its jars open.
+if "%~1"=="%k_build%" exit /b
+move "%k_target%\%~1" "%k_target%\unused" >nul 2>&1
+if exist "%k_target%\unused" rmdir /s /q "%k_target%\unused"
+exit /b
 
 :no_maven
 echo kindling: Maven is missing; install Maven 3.8 or newer and JDK 17 or newer, or use the archive of a release>&2

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The key agreement of the native library, which supplies its raw secret under each name that TLS uses for it.
  *
- * <p>Rationale: TLS asks for a "TlsPremasterSecret", and from Java 27 on for a "Generic" one, which the library refuses.
+ * <p>Rationale: TLS asks for a "TlsPremasterSecret", and from Java 27 on for a "Generic" one, which the library
+ * refuses.
  */
 final class NativeKeyAgreement extends KeyAgreementSpi {
     private final KeyAgreement library;

@@ -65,7 +65,7 @@ final class FailuresTest {
 
     @Test
     void surplusWordsAreNotRepeated() throws Exception {
-        CommandOutput output = run("wallet", "restore", "w", "zebra", "able", "--json");
+        CommandOutput output = run("wallet", "new", "w", "zebra", "able", "--json");
 
         assertThat(output.err()).doesNotContain("zebra");
         assertThat(output.failure().path("detail").asText()).contains("2 arguments too many");

@@ -35,7 +35,9 @@ move "%k_target%\quick\lib" "%k_target%\%k_build%\lib" >nul
 copy "%k_root%\deploy\package\kindling.cmd" "%k_target%\%k_build%\bin" >nul
 for %%f in (kindling.jar lib bin\kindling.cmd) do if not exist "%k_target%\%k_build%\%%f" goto failed
 >"%k_current%" echo %k_build%
-for /d %%b in ("%k_target%\windows-*") do call :remove %%~nxb
+pushd "%k_target%"
+for /d %%b in (windows-*) do call :remove %%b
+popd
 if "%~1"=="build" exit /b 0
 
 :start

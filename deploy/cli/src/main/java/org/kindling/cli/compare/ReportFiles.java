@@ -23,7 +23,7 @@ final class ReportFiles {
             + "font-variant-numeric:tabular-nums}th,td{text-align:left;padding:.4rem .8rem .4rem 0;"
             + "border-top:1px solid #ddd3c4;font-weight:400}thead th{border:0;font-weight:700}"
             + "td strong{background:#d9f0e3;padding:.1rem .3rem;margin-left:-.3rem}dt{font-weight:700;margin-top:.8rem}"
-            + "dd{margin:0}dd+dd{color:#17683f}code{font-family:ui-monospace,monospace}";
+            + "th,td+td{white-space:nowrap}dd{margin:0}dd+dd{color:#17683f}code{font-family:ui-monospace,monospace}";
 
     private static final String TERMS = """
             <dl>
@@ -161,11 +161,9 @@ final class ReportFiles {
     }
 
     private String definition(Design design) {
-        String wins = summary.wins(design).stream()
-                .map(figure -> figure.title().replaceFirst(", (s|%)$", ""))
-                .collect(joining("; "));
+        String wins = String.join(", ", summary.merits(design));
         return element("dt", design.title()) + element("dd", design.definition())
-                + (wins.isEmpty() ? "" : element("dd", "Best here, alone or with others: " + wins + ".")) + "\n";
+                + (wins.isEmpty() ? "" : element("dd", "In this plan, alone or with others: " + wins + ".")) + "\n";
     }
 
     private String csv() {

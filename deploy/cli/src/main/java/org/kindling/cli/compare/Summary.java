@@ -30,29 +30,30 @@ final class Summary {
      *
      * @param better the sign of a difference that is an advantage
      * @param noise a difference up to this is a tie
+     * @param merit what the best design has
      */
-    private record Line(Figure figure, int better, double noise) {}
+    private record Line(Figure figure, int better, double noise, String merit) {}
 
     private static final List<Line> LINES = List.of(
-            new Line(Figure.ACCEPTED, HIGHER, 2),
-            new Line(Figure.FINAL, HIGHER, 2),
-            new Line(Figure.BUSY, LOWER, 0),
-            new Line(Figure.UNFINISHED, LOWER, 0),
-            new Line(Figure.OUTAGE, LOWER, 2),
-            new Line(Figure.FINALITY_GAP, LOWER, 4),
-            new Line(Figure.MEDIAN_WAIT, LOWER, 1),
-            new Line(Figure.LONGEST_WAIT, LOWER, 4),
-            new Line(Figure.ACCEPTED_TWICE, LOWER, 0),
-            new Line(Figure.UNDONE, LOWER, 0),
-            new Line(Figure.CONFLICTS, LOWER, 0),
-            new Line(Figure.NEWCOMERS, HIGHER, 0),
-            new Line(Figure.INVITED, HIGHER, 0),
-            new Line(Figure.JOIN, NEITHER, 0),
-            new Line(Figure.MISLED, LOWER, 0),
-            new Line(Figure.SUSPECTING, NEITHER, 0),
-            new Line(Figure.MESSAGES, LOWER, 1),
-            new Line(Figure.KILOBYTES, LOWER, 0.2),
-            new Line(Figure.CENTRAL_REQUESTS, LOWER, 0));
+            new Line(Figure.ACCEPTED, HIGHER, 2, "most payments accepted"),
+            new Line(Figure.FINAL, HIGHER, 2, "most payments final within 10 s"),
+            new Line(Figure.BUSY, LOWER, 0, "least overload"),
+            new Line(Figure.UNFINISHED, LOWER, 0, "fewest payments left without finality"),
+            new Line(Figure.OUTAGE, LOWER, 2, "shortest outage"),
+            new Line(Figure.FINALITY_GAP, LOWER, 4, "shortest time without finality"),
+            new Line(Figure.MEDIAN_WAIT, LOWER, 1, "shortest usual wait"),
+            new Line(Figure.LONGEST_WAIT, LOWER, 4, "shortest worst wait"),
+            new Line(Figure.ACCEPTED_TWICE, LOWER, 0, "fewest double spends accepted"),
+            new Line(Figure.UNDONE, LOWER, 0, "fewest payments undone"),
+            new Line(Figure.CONFLICTS, LOWER, 0, "fewest final blocks reverted"),
+            new Line(Figure.NEWCOMERS, HIGHER, 0, "most newcomers admitted"),
+            new Line(Figure.INVITED, HIGHER, 0, "most invited members admitted"),
+            new Line(Figure.JOIN, NEITHER, 0, ""),
+            new Line(Figure.MISLED, LOWER, 0, "fewest members misled"),
+            new Line(Figure.SUSPECTING, NEITHER, 0, ""),
+            new Line(Figure.MESSAGES, LOWER, 1, "fewest messages"),
+            new Line(Figure.KILOBYTES, LOWER, 0.2, "fewest bytes"),
+            new Line(Figure.CENTRAL_REQUESTS, LOWER, 0, "fewest requests to a central service"));
 
     /** @param text such as {@code 4 (3–6)} */
     record Cell(String text, boolean isBest) {}
@@ -211,6 +212,15 @@ final class Summary {
     List<Figure> wins(Design design) {
         return figures().stream()
                 .filter(figure -> best(figure).contains(design))
+                .toList();
+    }
+
+    /** The same in words. */
+    List<String> merits(Design design) {
+        List<Figure> wins = wins(design);
+        return LINES.stream()
+                .filter(line -> wins.contains(line.figure()))
+                .map(Line::merit)
                 .toList();
     }
 

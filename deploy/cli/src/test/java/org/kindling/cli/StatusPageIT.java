@@ -98,6 +98,17 @@ final class StatusPageIT {
     }
 
     @Test
+    void anOpenListOfBlocksFollowsTheChain() throws Exception {
+        Page page = open("a");
+        long before = shownHeight(page);
+        page.locator("#all-blocks").click();
+        Locator newest = page.locator("#items a").first();
+        long first = Math.max(before, Long.parseLong(newest.textContent()));
+
+        page.waitForCondition(() -> Long.parseLong(newest.textContent()) > first);
+    }
+
+    @Test
     void waitingTransactionIsListedUntilItIsInABlock() throws Exception {
         long nonce = cluster.nextNonce("a");
         Transaction late = cluster.payment(nonce + 1, 25);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -104,6 +105,14 @@ final class Failures {
     private static Optional<CommandFailed> explained(Throwable thrown) {
         if (thrown instanceof CommandFailed failure) {
             return Optional.of(failure);
+        }
+        if (thrown instanceof InvalidPathException invalid) {
+            // Windows forbids characters such as ':' and '?'. The text itself may be a misplaced secret.
+            return Optional.of(new CommandFailed(
+                    ExitCode.USAGE,
+                    "an argument or setting is not a file name on this system (" + invalid.getReason()
+                            + "); correct it",
+                    invalid));
         }
         Optional<String> reason = Optional.empty();
         if (thrown instanceof StartFailed) {

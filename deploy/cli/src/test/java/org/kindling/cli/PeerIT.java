@@ -156,7 +156,7 @@ final class PeerIT {
                     List.of(door),
                     new VouchedBlock(Height.GENESIS, Hash.ZERO));
             Kindling joining = start("peer", "--join", capsule.text(), "--data", "guest");
-            Patience.until("it asks", () -> joining.story().contains("asks whom the capsule names"));
+            Patience.until("it asks", () -> joining.story().contains("asks the peers and trackers of the capsule"));
 
             Kindling.Said said = joining.interrupt();
 

@@ -97,7 +97,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
     }
 
     private Future<NetworkSpec> fetchSpec(Capsule capsule) {
-        LOG.info("asks whom the capsule names for the rules of network {}", capsule.network());
+        LOG.info("asks the peers and trackers of the capsule for the rules of network {}", capsule.network());
         return new SpecFetcher(facilities).fetch(capsule);
     }
 

@@ -45,9 +45,9 @@
     <kotlin.version>2.0.21</kotlin.version>
     <logback.version>1.6.6</logback.version>
     <mapdb.version>3.1.0</mapdb.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <micronaut.version>4.10.26</micronaut.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>

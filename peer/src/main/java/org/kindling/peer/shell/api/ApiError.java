@@ -64,6 +64,10 @@ enum ApiError {
             "the index of transactions and account histories is incomplete: at height %s of %s; nothing is lost, try again later",
             "height",
             "target"),
+    BLOCK_DAMAGED(
+            Problem::unavailable,
+            "the answer needs block %s, which is damaged on this peer's disk and is fetched from other peers; try again later, or ask another peer",
+            "height"),
     UNDECIDED(Problem::unavailable, "no verdict yet; it may still be accepted: look at /v1/txs/%s"),
     TOO_MANY_READERS(Problem::unavailable, "%s clients read the event stream already; close one");
 

@@ -21,13 +21,19 @@ record IndexAnswer<T>(T value, Height height, Optional<Hash> block) {
     /** Newest blocks that are searched one by one. If the index is further behind, it is being rebuilt. */
     static final int NEWEST_BLOCKS_MAX = 32;
 
-    /** The answer, however few blocks are indexed. */
+    /** The answer, however few blocks are indexed. Fails if it needs a damaged block. */
     static <T> Future<IndexAnswer<T>> of(PeerAccess peer, Function<Index, T> query) {
-        return peer.askIndex(index -> {
-            // The query comes first: if it finds damage, it deletes the index.
-            T value = query.apply(index);
-            return new IndexAnswer<>(value, index.height(), index.lastBlock());
-        });
+        return peer.<Future<IndexAnswer<T>>>askIndex(index -> {
+                    index.takeUnreadable();
+                    // The query comes first: if it finds damage, it deletes the index.
+                    T value = query.apply(index);
+                    Optional<Height> damaged = index.takeUnreadable();
+                    return damaged.isPresent()
+                            ? Future.failedFuture(ApiError.BLOCK_DAMAGED.rejection(
+                                    damaged.get().value()))
+                            : Future.succeededFuture(new IndexAnswer<>(value, index.height(), index.lastBlock()));
+                })
+                .compose(answer -> answer);
     }
 
     /**

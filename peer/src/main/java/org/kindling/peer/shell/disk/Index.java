@@ -68,6 +68,7 @@ public final class Index implements Closeable {
     private CleanShutdownMark.Reach reach = CleanShutdownMark.Reach.NOTHING;
     private @Nullable IndexTables tables;
     private Optional<Block> latestRead = Optional.empty();
+    private Optional<Height> unreadable = Optional.empty();
 
     /** Height up to which frozen blocks are on the followed chain, as far as it is known. */
     private long frozenMax = Long.MAX_VALUE;
@@ -344,6 +345,7 @@ public final class Index implements Closeable {
         List<HistoryLine> selected = new ArrayList<>();
         Map<Height, Optional<List<HistoryLine>>> read = new HashMap<>();
         ChainPosition last = startBelow(before, filter.until());
+        unreadable = Optional.empty(); // the search needs no particular block
         int skipped = 0;
         List<ChainPosition> named;
         do {
@@ -405,11 +407,21 @@ public final class Index implements Closeable {
         return firstLater.compareTo(before) < 0 ? firstLater : before;
     }
 
+    /** The height of a damaged block that an answer has had to leave out since the previous call. */
+    public synchronized Optional<Height> takeUnreadable() {
+        Optional<Height> found = unreadable;
+        unreadable = Optional.empty();
+        return found;
+    }
+
     /** Keeps the latest block. Rationale: a payment and its reference are usually in the same one. */
     private Optional<Block> blockAt(Height height) {
         Optional<Hash> id = ask(opened -> opened.blockAt(height.value())).flatMap(Function.identity());
         if (!id.equals(latestRead.map(Block::id))) {
             latestRead = id.flatMap(blocks::block);
+        }
+        if (id.isPresent() && latestRead.isEmpty()) {
+            unreadable = Optional.of(height);
         }
         return latestRead;
     }

@@ -3,8 +3,11 @@ package org.kindling.peer.shell.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -552,6 +555,27 @@ final class IndexTest {
 
             assertThat(pauses).startsWith(5L, 5L, 5L, 10L, 20L, 40L).endsWith(600L, 600L);
             removeObstacle(obstacle);
+        }
+    }
+
+    @Test
+    void anAnswerThatLacksADamagedBlockSaysSo() throws IOException {
+        Address rich = TestBlocks.person(1);
+        try (Index index = open()) {
+            index.follow(tip, 100);
+            HistoryLine oldest = index.history(rich, 1_000, ChainPosition.END).stream()
+                    .reduce((newer, older) -> older)
+                    .orElseThrow();
+            assertThat(index.takeUnreadable()).isEmpty();
+            Block block = trunk.get((int) oldest.position().height().value() - 1);
+            try (FileChannel log = FileChannel.open(folder.resolve("blocks.log"), StandardOpenOption.WRITE)) {
+                log.write(
+                        ByteBuffer.allocate(64),
+                        blocks.entry(block.id()).orElseThrow().place().offset() + 64);
+            }
+
+            assertThat(index.history(rich, 1_000, ChainPosition.END)).doesNotContain(oldest);
+            assertThat(index.takeUnreadable()).contains(block.height());
         }
     }
 

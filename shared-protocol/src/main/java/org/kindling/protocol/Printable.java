@@ -1,6 +1,7 @@
 package org.kindling.protocol;
 
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +20,17 @@ import java.util.regex.Pattern;
 public final class Printable {
     private static final int REPLACEMENT = '?';
     private static final String ELLIPSIS = "…";
+
+    /**
+     * First and last character of each range of the categories Cc, Cf, Cs, Zl and Zp in Unicode 13. Rationale: later
+     * versions of Java know more format characters, and all peers must judge a text alike.
+     */
+    private static final int[] UNPRINTABLE = {
+        0x0, 0x1F, 0x7F, 0x9F, 0xAD, 0xAD, 0x600, 0x605, 0x61C, 0x61C, 0x6DD, 0x6DD, 0x70F, 0x70F, 0x8E2, 0x8E2, 0x180E,
+        0x180E, 0x200B, 0x200F, 0x2028, 0x202E, 0x2060, 0x2064, 0x2066, 0x206F, 0xD800, 0xDFFF, 0xFEFF, 0xFEFF, 0xFFF9,
+        0xFFFB, 0x110BD, 0x110BD, 0x110CD, 0x110CD, 0x13430, 0x13438, 0x1BCA0, 0x1BCA3, 0x1D173, 0x1D17A, 0xE0001,
+        0xE0001, 0xE0020, 0xE007F
+    };
 
     /** Joiners, the Mongolian vowel separator, and the visible signs that Unicode counts as format characters. */
     private static final String OF_SCRIPTS =
@@ -108,13 +120,7 @@ public final class Printable {
     }
 
     private static boolean isPrintable(int character) {
-        return switch (Character.getType(character)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR,
-                    Character.SURROGATE -> false;
-            default -> true;
-        };
+        int found = Arrays.binarySearch(UNPRINTABLE, character);
+        return found < 0 && (-found - 1) % 2 == 0;
     }
 }

@@ -6,6 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PrintableTest {
@@ -64,6 +67,21 @@ class PrintableTest {
 
         assertThat(Printable.line(text)).isEqualTo("a??b?[2J??????$1\\");
         assertThat(Printable.lines("a\r\n\tb\rc\u001b")).isEqualTo("a\n\tb?c?");
+    }
+
+    @Test
+    void whatIsPrintableIsThatOfUnicode13InEveryJava() {
+        Pattern unprintable = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+        List<Integer> refused = IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                .filter(character -> !Printable.isPrintable(Character.toString(character)))
+                .boxed()
+                .toList();
+
+        assertThat(refused)
+                .hasSize(65 + 161 + 2_048 + 2)
+                .doesNotContain(0x890, 0x891, 0x13439, 0x1343F)
+                .allMatch(character ->
+                        unprintable.matcher(Character.toString(character)).matches());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.kindling.cli.wallet;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -16,8 +17,8 @@ import org.kindling.protocol.ledger.Transaction;
  * What {@code wallet sign} saves: transactions in Base64, one per line, each followed by its reference if it has one.
  *
  * <p>Peers accept an expiry only within a million blocks of their height, which a machine without a network can only
- * estimate from above. So the file may hold alternatives with earlier expiries. They have the same nonce, so at most
- * one is executed.
+ * estimate from above. So a second file may hold alternatives with earlier expiries. They have the same nonce, so at
+ * most one is executed. Rationale for a second file: programs send every line of the first one.
  *
  * @param alternatives the latest expiry first
  */
@@ -70,6 +71,11 @@ record SignedFile(List<SignedPayload> alternatives) {
             }
         }
         return new SignedFile(alternatives);
+    }
+
+    /** The file beside a saved transaction that holds it with all its alternatives. */
+    static Path alternativesOf(Path file) {
+        return Path.of(file + ".alternatives");
     }
 
     String text() {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.CommandFailed;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
 import org.kindling.cli.network.NetworkFiles;
@@ -70,7 +71,7 @@ final class WalletSignCommand implements Runnable {
             paramLabel = "N",
             converter = Count.FromZero.class,
             description = "Height of the chain now, from which --valid-for counts (default: estimated from the time;"
-                    + " the file of --save then covers lower heights too).")
+                    + " --save then also writes FILE.alternatives for lower heights).")
     private @Nullable Long height;
 
     @Option(
@@ -140,15 +141,31 @@ final class WalletSignCommand implements Runnable {
     }
 
     private void save(SignedFile signed, Path file) {
-        NewFile.write(file, (signed.text() + "\n").getBytes(StandardCharsets.UTF_8), NewFile.PRIVATE);
+        write(new SignedFile(signed.alternatives().subList(0, 1)), file);
         Transaction first = signed.alternatives().get(0).transaction();
         printer.message("signed: " + first.id().hex() + "; it can be submitted until the chain has "
                 + first.body().expiry().value() + " blocks: kindling wallet submit " + ShellWord.of(file)
                 + " --data DIR");
         if (signed.alternatives().size() > 1) {
-            printer.message("in case the network was off for days, the file also has it with earlier expiries and other"
-                    + " ids; at most one is executed, and 'wallet submit' prints its id");
+            saveAlternatives(signed, SignedFile.alternativesOf(file));
         }
+    }
+
+    /** The transaction itself is saved already, so a failure here is none of the command. */
+    private void saveAlternatives(SignedFile signed, Path file) {
+        try {
+            write(signed, file);
+            printer.message(
+                    "in case the network was off for days, take " + ShellWord.of(file) + " along too: it has the"
+                            + " transaction with earlier expiries and other ids, of which at most one is executed");
+        } catch (CommandFailed e) {
+            printer.message("warning: if the network was off for days, sign again with --height N, because the"
+                    + " alternatives for lower heights were not saved: " + e.getMessage());
+        }
+    }
+
+    private static void write(SignedFile signed, Path file) {
+        NewFile.write(file, (signed.text() + "\n").getBytes(StandardCharsets.UTF_8), NewFile.PRIVATE);
     }
 
     private Transaction signWithFee(OwnTransaction transaction, Payload payload) {

@@ -1,6 +1,7 @@
 package org.kindling.cli.wallet;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.kindling.cli.CommandFailed;
@@ -40,7 +41,7 @@ final class WalletSubmitCommand implements Runnable {
 
     @Override
     public void run() {
-        SignedFile signed = read();
+        SignedFile signed = withAlternatives(read(file));
         submission.prepare(printer);
         submission.finish(
                 submit(signed),
@@ -78,7 +79,14 @@ final class WalletSubmitCommand implements Runnable {
         return signed.at(client.read("/v1/head").path("height").asLong());
     }
 
-    private SignedFile read() {
+    /** Alternatives count only if they begin with this transaction: the file may be left from another one. */
+    private SignedFile withAlternatives(SignedFile signed) {
+        Path beside = SignedFile.alternativesOf(file);
+        SignedFile all = Files.isRegularFile(beside) ? read(beside) : signed;
+        return all.alternatives().get(0).equals(signed.alternatives().get(0)) ? all : signed;
+    }
+
+    private static SignedFile read(Path file) {
         try {
             return SignedFile.parse(TextFile.decode(SecretFile.bytes(file, SignedFile.BYTES_MAX)));
         } catch (IOException e) {

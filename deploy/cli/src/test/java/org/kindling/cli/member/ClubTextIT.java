@@ -51,6 +51,22 @@ final class ClubTextIT {
         }
     }
 
+    @Test
+    void theAlternativesBesideAnOfflinePaymentMakeItValidOnAShorterChain() throws Exception {
+        try (Club club = new Club(folder)) {
+            Path file = Path.of(signed(club, "5000000"));
+            Files.writeString(
+                    Path.of(file + ".alternatives"),
+                    Files.readString(file) + Files.readString(Path.of(signed(club, "0"))));
+
+            String id = succeeded(club.at("me", "wallet", "submit", file.toString(), "--wait", "available:1"))
+                    .out()
+                    .strip();
+
+            assertThat(club.at("me", "tx", id).out()).contains(TEXT);
+        }
+    }
+
     private String signed(Club club, String height) throws Exception {
         String wallet = club.path("club/founder.wallet");
         String to =

@@ -35,7 +35,11 @@ final class SignedFileTest {
 
     @Test
     void aPeerAtAnyHeightAcceptsOneAlternativeForDays() throws Exception {
-        SignedFile file = SignedFile.parse(saved("a.tx", "--nonce", "3", "--reference", "fee"));
+        String saved = saved("a.tx", "--nonce", "3", "--reference", "fee");
+        SignedFile file = SignedFile.parse(Files.readString(folder.resolve("a.tx.alternatives")));
+
+        assertThat(saved.lines()).as("as programs expect it").hasSize(2);
+        assertThat(file.text()).startsWith(saved);
 
         new Random(1)
                 .longs(1_000, 0, AGE.toSeconds())

@@ -1,7 +1,9 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +48,17 @@ final class ArgumentsTest {
                             .<String>getValue())
                     .isEqualTo(name);
         }
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void anyFileIsParsedOrRefusedAsWrongUsage(byte[] content) throws Exception {
+        Path file = Files.write(folder.resolve("fuzzed"), content);
+
+        Throwable refusal = catchThrowable(() -> kindling.parseArgs("status", "@" + file));
+
+        assertThat(refusal == null || refusal instanceof CommandLine.ParameterException)
+                .as("%s", refusal)
+                .isTrue();
     }
 
     @Test

@@ -318,7 +318,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Independence independence() {
-        return components.discovery.reachReport().trackerIndependence();
+        return components.discovery.reachReport().trackerIndependence(now.getAsLong());
     }
 
     @Override

@@ -343,12 +343,13 @@ class BitTorrentTrackersTest {
     void unverifiedAddressesDoNotCountForIndependence() {
         DiscoveryFixture fixture = newPeer(BITTORRENT);
         fixture.wake();
-        PeerView.Independence before = fixture.discovery.reachReport().trackerIndependence();
+        PeerView.Independence before = fixture.discovery.reachReport().trackerIndependence(fixture.now);
 
         fixture.swarmAnswers(BITTORRENT, HALF_HOUR_SECONDS, QUARTER_SECONDS, endpoints(50));
         fixture.wake();
 
-        assertThat(fixture.discovery.reachReport().trackerIndependence()).isEqualTo(before);
+        assertThat(fixture.discovery.reachReport().trackerIndependence(fixture.now))
+                .isEqualTo(before);
     }
 
     @Test

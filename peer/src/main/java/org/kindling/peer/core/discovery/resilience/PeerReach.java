@@ -21,8 +21,11 @@ final class PeerReach {
     private record Report(Message.Reach reach, long receivedMillis) {}
 
     void heard(NodeId node, Message.Reach reach, long nowMillis) {
-        reports.values().removeIf(report -> nowMillis - report.receivedMillis() > REPORT_LIFETIME_MILLIS);
         reports.renew(node, new Report(reach, nowMillis));
+    }
+
+    void dropExpired(long nowMillis) {
+        reports.values().removeIf(report -> nowMillis - report.receivedMillis() > REPORT_LIFETIME_MILLIS);
     }
 
     /**

@@ -36,7 +36,8 @@ public final class ReachReport {
     }
 
     /** Whether this peer and the network would survive the loss of all trackers now. */
-    public PeerView.Independence trackerIndependence() {
+    public PeerView.Independence trackerIndependence(long nowMillis) {
+        peerReach.dropExpired(nowMillis);
         Set<NodeId> nodes = connectedPeers.nodes();
         List<Contact> linked = new ArrayList<>();
         nodes.forEach(node -> book.find(node).ifPresent(linked::add));

@@ -120,8 +120,9 @@
   function joinVerdict(network, event) {
     const joined = addedBy(network, event).filter(member => member[2]).length, misled = (network.misled || []).length;
     const isLiedTo = event.action === 'lying-tracker' && misled > 0;
+    const way = event.action === 'lying-tracker' && network.kind === 'pure' ? ' by invitation' : '';
     return {
-      text: joined + ' of ' + event.members + ' joined' + (isLiedTo ? ', ' + misled + ' misled' : ''),
+      text: joined + ' of ' + event.members + ' joined' + way + (isLiedTo ? ', ' + misled + ' misled' : ''),
       tone: joined === event.members && !isLiedTo ? 'good' : 'bad'
     };
   }

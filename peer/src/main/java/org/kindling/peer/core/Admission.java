@@ -8,13 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.MemberFact;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.ExpiredLink;
+import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.membership.Claim;
@@ -61,10 +68,14 @@ final class Admission {
             MessageKind.NOT_FOUND,
             MessageKind.FINAL);
 
-    private final PeerComponents components;
+    private final PeerSetup setup;
     private final MemberLedger ledger;
     private final CarrierHandler carriers;
+    private final Chain chain;
+    private final Sessions sessions;
+    private final Outbox out;
     private final PublicKey self;
+    private final NetworkId network;
     private final Optional<NetworkSecret> secret;
     private final SignatureRule signatures = SignatureRule.best();
     /** Links whose remote end knows the secret and is answered. */
@@ -87,14 +98,19 @@ final class Admission {
         record Ignored() implements Outcome {}
     }
 
-    Admission(PeerComponents components, MemberLedger ledger, CarrierHandler carriers) {
-        this.components = components;
+    Admission(
+            PeerSetup setup, MemberLedger ledger, CarrierHandler carriers, Chain chain, Sessions sessions, Outbox out) {
+        this.setup = setup;
         this.ledger = ledger;
         this.carriers = carriers;
-        this.self = components.setup.key().publicKey();
-        this.secret = components.setup.spec().secret();
+        this.chain = chain;
+        this.sessions = sessions;
+        this.out = out;
+        this.self = setup.key().publicKey();
+        this.network = setup.spec().id();
+        this.secret = setup.spec().secret();
         if (secret.isPresent()) {
-            components.out.sendOnly(this::maySend);
+            out.sendOnly(this::maySend);
         }
     }
 
@@ -107,6 +123,10 @@ final class Admission {
 
     boolean isProven(LinkId link) {
         return isAnswered(link) && !unproven.contains(link);
+    }
+
+    boolean hasMemberLink(Predicate<LinkId> matches) {
+        return sessions.settled().stream().map(Session::link).filter(matches).anyMatch(this::isProven);
     }
 
     private boolean maySend(LinkId link, Message message) {
@@ -135,9 +155,8 @@ final class Admission {
     /** The proof for a peer with this key; empty in a network that is not private. */
     Optional<Message.Knock> proofFor(PublicKey other) {
         return secret.map(known -> {
-            boolean isMember = ledger.counts(self, components.setup.validator().publicKey());
-            return new Message.Knock(
-                    known.proof(self, other, new Claim(components.setup.credential(), carriers.own(), isMember)));
+            boolean isMember = ledger.counts(self, setup.validator().publicKey());
+            return new Message.Knock(known.proof(self, other, new Claim(setup.credential(), carriers.own(), isMember)));
         });
     }
 
@@ -165,7 +184,7 @@ final class Admission {
     private Claim verified(PublicKey from, Claim claim) {
         return new Claim(
                 claim.credential().filter(credential -> credential.isTrulySigned(from, signatures)),
-                claim.carrier().filter(carrier -> carrier.isTrulySigned(components.network, signatures)),
+                claim.carrier().filter(carrier -> carrier.isTrulySigned(network, signatures)),
                 claim.isMember());
     }
 
@@ -193,7 +212,7 @@ final class Admission {
     /** Why a link with this tip is refused at its Hello: it is unproven and has no block that this peer lacks. */
     Optional<Fault> refusal(LinkId link, ChainTip tip) {
         return Optional.ofNullable(answered.get(link))
-                .filter(remote -> unproven.contains(link) && components.chain.isOnBestChain(tip.block()))
+                .filter(remote -> unproven.contains(link) && chain.isOnBestChain(tip.block()))
                 .map(this::reasonToEnd);
     }
 
@@ -222,16 +241,14 @@ final class Admission {
     /** While this peer fetches blocks, it states no reason: a later block may admit the remote end again. */
     private Optional<Fault> expelled(Remote remote) {
         Optional<Fault> fault = fault(remote);
-        fault.ifPresent(reason -> components.out.report(new MemberFact.Expelled(NodeId.of(remote.key()), reason)));
+        fault.ifPresent(reason -> out.report(new MemberFact.Expelled(NodeId.of(remote.key()), reason)));
         return fault.map(reason -> ledger.isBehind() ? Fault.REPLACED : reason);
     }
 
     private Optional<Fault> served(LinkId link, Remote remote, long nowMillis) {
-        return components
-                .sessions
-                .find(link)
+        return sessions.find(link)
                 .filter(session -> !ledger.isOld(nowMillis)
-                        || components.chain.isOnBestChain(session.tip().block())
+                        || chain.isOnBestChain(session.tip().block())
                         || nowMillis >= Math.max(session.sinceMillis(), session.usefulAtMillis()) + UNPROVEN_IDLE_MILLIS
                         || fault(remote).isEmpty())
                 .map(session -> reasonToEnd(remote));

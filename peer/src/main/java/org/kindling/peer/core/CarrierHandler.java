@@ -8,11 +8,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.message.Message;
 
@@ -28,8 +31,11 @@ final class CarrierHandler {
     /** Shortest time between two statements of one validator that are passed on. */
     private static final long RELAY_MILLIS = 60_000;
 
-    private final PeerComponents components;
     private final MemberLedger ledger;
+    private final Sessions sessions;
+    private final Outbox out;
+    private final PublicKey self;
+    private final NetworkId network;
     private final Optional<Carrier> own;
     private final SignatureRule signatures = SignatureRule.best();
     /** What the remote end of each link has said about itself. */
@@ -42,12 +48,14 @@ final class CarrierHandler {
 
     private record Known(Carrier carrier, long heardMillis) {}
 
-    CarrierHandler(PeerComponents components, MemberLedger ledger, long nowMillis) {
-        PeerSetup setup = components.setup;
-        this.components = components;
+    CarrierHandler(PeerSetup setup, MemberLedger ledger, Sessions sessions, Outbox out, long nowMillis) {
         this.ledger = ledger;
+        this.sessions = sessions;
+        this.out = out;
+        this.self = setup.key().publicKey();
+        this.network = setup.spec().id();
         this.own = setup.spec().membership().isOn()
-                ? Optional.of(Carrier.of(components.network, setup.key().publicKey(), setup.validator(), nowMillis))
+                ? Optional.of(Carrier.of(network, self, setup.validator(), nowMillis))
                 : Optional.empty();
     }
 
@@ -63,10 +71,8 @@ final class CarrierHandler {
     void settled(LinkId link) {
         own.ifPresent(carrier -> {
             listeners.add(link);
-            components.out.send(link, new Message.Carries(carrier, isSynced));
-            validators
-                    .values()
-                    .forEach(known -> components.out.send(link, new Message.Carries(known.carrier(), false)));
+            out.send(link, new Message.Carries(carrier, isSynced));
+            validators.values().forEach(known -> out.send(link, new Message.Carries(known.carrier(), false)));
         });
     }
 
@@ -78,15 +84,13 @@ final class CarrierHandler {
     /** @return the fault of the link, if any */
     Optional<Fault> heard(LinkId from, Message.Carries message, long nowMillis) {
         Carrier carrier = message.carrier();
-        boolean isOfSender = components
-                .sessions
-                .find(from)
+        boolean isOfSender = sessions.find(from)
                 .filter(session -> session.key().equals(carrier.node()))
                 .isPresent();
         if (own.isEmpty() || !isOfSender && !isNews(carrier, nowMillis)) {
             return Optional.empty();
         }
-        if (!carrier.isTrulySigned(components.network, signatures)) {
+        if (!carrier.isTrulySigned(network, signatures)) {
             return Optional.of(Fault.RECORD_FORGED);
         }
         if (isOfSender) {
@@ -103,7 +107,7 @@ final class CarrierHandler {
                         && nowMillis >= known.heardMillis() + RELAY_MILLIS;
         return isLater
                 && isOfTwoKeys(carrier)
-                && !carrier.node().equals(components.setup.key().publicKey())
+                && !carrier.node().equals(self)
                 && ledger.isValidator(carrier.validator());
     }
 
@@ -115,7 +119,7 @@ final class CarrierHandler {
     }
 
     private void tellAll(Message message) {
-        listeners.forEach(link -> components.out.send(link, message));
+        listeners.forEach(link -> out.send(link, message));
     }
 
     /** Needs no deadline of its own: {@link MemberHandler} wakes the peer as often. */

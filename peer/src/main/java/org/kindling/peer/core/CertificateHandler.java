@@ -6,16 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
 import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.validation.CheckVotes;
 import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.message.Message;
 
@@ -33,37 +37,49 @@ import org.kindling.protocol.message.Message;
 final class CertificateHandler {
     private static final int WAITING_MAX = 16;
 
-    private final PeerComponents components;
+    private final Chain chain;
+    private final Finality finality;
+    private final Sessions sessions;
+    private final PendingOperations operations;
+    private final Outbox out;
     private final VotingRules rules;
     private final Set<LinkId> inCheck = new LinkedHashSet<>();
     /** Valid signatures, not evaluated yet. */
     private final Set<Certificate> waiting = BoundedMap.set(WAITING_MAX);
 
-    CertificateHandler(PeerComponents components) {
-        this.components = components;
-        this.rules = VotingRules.of(components.setup.spec());
+    CertificateHandler(
+            NetworkSpec spec,
+            Chain chain,
+            Finality finality,
+            Sessions sessions,
+            PendingOperations operations,
+            Outbox out) {
+        this.chain = chain;
+        this.finality = finality;
+        this.sessions = sessions;
+        this.operations = operations;
+        this.out = out;
+        this.rules = VotingRules.of(spec);
     }
 
     void heard(LinkId from, Certificate certificate) {
         boolean isWorthChecking =
                 rules.makesFinal(certificate.content()) && isNew(certificate) && isOfKnownValidators(certificate);
         if (isWorthChecking && inCheck.add(from)) {
-            Token token = components.out.compute(new CheckVotes(certificate.votes()));
-            components.pendingOperations.expect(token, new PendingOperation.CheckCertificate(from, certificate));
+            Token token = out.compute(new CheckVotes(certificate.votes()));
+            operations.expect(token, new PendingOperation.CheckCertificate(from, certificate));
         }
     }
 
     private boolean isNew(Certificate certificate) {
         Checkpoint theirs = certificate.content().source();
-        boolean isUndecided =
-                theirs.slot().isAfter(components.finality.lastFinal().slot())
-                        || components.finality.isContradictedBy(theirs);
+        boolean isUndecided = theirs.slot().isAfter(finality.lastFinal().slot()) || finality.isContradictedBy(theirs);
         return isUndecided
                 && waiting.stream().noneMatch(other -> other.content().equals(certificate.content()));
     }
 
     private boolean isOfKnownValidators(Certificate certificate) {
-        Validators stakes = components.chain.votesInBlocks().proposers();
+        Validators stakes = chain.votesInBlocks().proposers();
         return stakes.isThird(stakes.weightOf(certificate.signers()));
     }
 
@@ -73,8 +89,8 @@ final class CertificateHandler {
      * since.
      */
     private boolean isDecisive(Certificate certificate) {
-        Validators stakes = components.chain.votesInBlocks().proposers();
-        return stakes.isSupermajority(stakes.weightOf(certificate.signers())) && !components.chain.isBehindBestHeader();
+        Validators stakes = chain.votesInBlocks().proposers();
+        return stakes.isSupermajority(stakes.weightOf(certificate.signers())) && !chain.isBehindBestHeader();
     }
 
     /**
@@ -82,9 +98,9 @@ final class CertificateHandler {
      * survived a partition exchange no new Hello.
      */
     private void broadcast(Certificate theirs) {
-        for (Session session : components.sessions.settled()) {
-            components.finality.sendCertificate(session.link(), components.out);
-            components.out.send(session.link(), new Message.Final(theirs));
+        for (Session session : sessions.settled()) {
+            finality.sendCertificate(session.link(), out);
+            out.send(session.link(), new Message.Final(theirs));
         }
     }
 
@@ -92,7 +108,7 @@ final class CertificateHandler {
     Optional<Fault> checked(PendingOperation.CheckCertificate operation, VotesChecked outcome) {
         inCheck.remove(operation.from());
         Certificate certificate = operation.certificate();
-        outcome.trulySigned().forEach(vote -> components.finality.checkForGuilt(vote, components.out));
+        outcome.trulySigned().forEach(vote -> finality.checkForGuilt(vote, out));
         if (outcome.trulySigned().size() < certificate.votes().size()) {
             return Optional.of(Fault.CERTIFICATE_FORGED);
         }
@@ -105,10 +121,7 @@ final class CertificateHandler {
      * on which this validator cannot vote.
      */
     void announce() {
-        components
-                .sessions
-                .settled()
-                .forEach(session -> components.finality.sendCertificate(session.link(), components.out));
+        sessions.settled().forEach(session -> finality.sendCertificate(session.link(), out));
     }
 
     /** Evaluates all waiting certificates; called when one arrives and when the chain has grown. */
@@ -116,18 +129,18 @@ final class CertificateHandler {
         List<ChainChange> changes = new ArrayList<>();
         for (Certificate certificate : List.copyOf(waiting)) {
             Checkpoint theirs = certificate.content().source();
-            if (components.finality.isContradictedBy(theirs)) {
-                if (components.finality.reportConflict(theirs, components.out)) {
+            if (finality.isContradictedBy(theirs)) {
+                if (finality.reportConflict(theirs, out)) {
                     broadcast(certificate);
                 }
                 waiting.remove(certificate);
-            } else if (components.chain.hasBlock(certificate.content().target().block())) {
-                changes.addAll(components.finality.addCertificate(certificate, components.out));
+            } else if (chain.hasBlock(certificate.content().target().block())) {
+                changes.addAll(finality.addCertificate(certificate, out));
                 waiting.remove(certificate);
-            } else if (!theirs.slot().isAfter(components.finality.lastFinal().slot())) {
+            } else if (!theirs.slot().isAfter(finality.lastFinal().slot())) {
                 waiting.remove(certificate);
             } else if (isDecisive(certificate)) {
-                components.chain.seek(certificate.content().target().block());
+                chain.seek(certificate.content().target().block());
             }
         }
         return changes;

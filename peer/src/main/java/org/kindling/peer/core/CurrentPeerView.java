@@ -48,20 +48,19 @@ final class CurrentPeerView implements PeerView {
     private final LongSupplier now;
     private final VoteParticipation participation;
     private final ValidatorExits exits;
+    private final MemberPresence presence;
     private final MemberForecasts forecasts;
 
     /** @param now time of the latest step, Unix milliseconds */
-    CurrentPeerView(PeerComponents components, Handlers handlers, ValidatorExits exits, LongSupplier now) {
+    CurrentPeerView(PeerComponents components, Handlers handlers, LongSupplier now) {
         this.components = components;
-        this.ownVotes = handlers.ownVotes();
-        this.members = handlers.members();
-        this.exits = exits;
+        this.ownVotes = handlers.ownVotes;
+        this.members = handlers.members;
+        this.exits = components.exits;
         this.now = now;
-        this.participation = new VoteParticipation(
-                components.chain,
-                components.finality.book(),
-                components.setup.spec().voting().checkpointSlots());
-        this.forecasts = new MemberForecasts(components, handlers, participation);
+        this.participation = components.participation;
+        this.presence = handlers.presence;
+        this.forecasts = handlers.forecasts;
     }
 
     @Override
@@ -193,7 +192,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Presence presence(PublicKey key) {
-        return forecasts.presence(key, now.getAsLong());
+        return presence.of(key, now.getAsLong());
     }
 
     @Override
@@ -208,7 +207,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public int blockBytesMax() {
-        return components.congestion.blockBytesMax();
+        return components.backpressure.blockBytesMax();
     }
 
     @Override

@@ -19,12 +19,11 @@ import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.Fault;
 
 /** Passes one event to the handlers of its kind. */
-record EventDispatcher(PeerComponents components, Handlers handlers, StorageRecovery storageRecovery, long nowMillis)
-        implements Event.Cases {
+record EventDispatcher(PeerComponents components, Handlers handlers, long nowMillis) implements Event.Cases {
     private static final String ADDRESS_LOST = "this machine no longer has the address that the link used";
 
     private void penalise(LinkId link, Optional<Fault> fault) {
-        fault.ifPresent(known -> handlers.linkLifecycle().penalise(link, known, nowMillis));
+        fault.ifPresent(known -> handlers.links.penalise(link, known, nowMillis));
     }
 
     // ------------------------------------------------------------------ time and operator
@@ -35,7 +34,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
     @Override
     public void clockJumped(Event.ClockJumped event) {
         components.clock.jumped(event.byMillis(), nowMillis, components.out);
-        handlers.ownVotes().clockJumped(nowMillis);
+        handlers.ownVotes.clockJumped(nowMillis);
     }
 
     /**
@@ -44,7 +43,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
      */
     @Override
     public void addressesChanged(Event.AddressesChanged event) {
-        event.cut().forEach(link -> handlers.linkLifecycle().disconnected(link, ADDRESS_LOST, nowMillis));
+        event.cut().forEach(link -> handlers.links.disconnected(link, ADDRESS_LOST, nowMillis));
         if (!event.cut().isEmpty() || components.sessions.settled().isEmpty()) {
             components.localAddress.moved();
             components.discovery.moved(nowMillis);
@@ -83,7 +82,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
         @Override
         public NoResult ban(Instruction.Ban instruction) {
-            handlers.linkLifecycle().ban(instruction.from(nowMillis), nowMillis);
+            handlers.links.ban(instruction.from(nowMillis), nowMillis);
             return NoResult.DONE;
         }
 
@@ -98,9 +97,8 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
         public NoResult leave(Instruction.Leave instruction) {
             components.producer.stop();
             components.discovery.leave(nowMillis, components.discoveryContext(), components.out);
-            handlers.linkLifecycle().leave(nowMillis);
-            handlers.blocks().leave();
-            components.isLeaving = true;
+            handlers.links.leave(nowMillis);
+            handlers.maintenance.leave();
             return NoResult.DONE;
         }
     }
@@ -109,23 +107,23 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
     @Override
     public void connected(Event.Connected event) {
-        handlers.linkLifecycle().connected(event, nowMillis);
+        handlers.handshakes.connected(event, nowMillis);
     }
 
     @Override
     public void disconnected(Event.Disconnected event) {
-        handlers.linkLifecycle().disconnected(event.link(), event.reason(), nowMillis);
+        handlers.links.disconnected(event.link(), event.reason(), nowMillis);
     }
 
     @Override
     public void dialFailed(Event.DialFailed event) {
-        handlers.linkLifecycle().dialFailed(event.link(), event.reason(), nowMillis);
+        handlers.links.dialFailed(event.link(), event.reason(), nowMillis);
     }
 
     @Override
     public void heard(Event.Heard event) {
         LinkId link = event.link();
-        if (handlers.linkLifecycle().closeStranger(link, event.message(), nowMillis)) {
+        if (handlers.links.closeStranger(link, event.message(), nowMillis)) {
             return;
         }
         components.sessions.markAlive(link, nowMillis);
@@ -134,7 +132,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
                 link,
                 refusal.isPresent()
                         ? refusal
-                        : handlers.linkLifecycle()
+                        : handlers.links
                                 .taken(link, event.message())
                                 .flatMap(message ->
                                         message.fold(new MessageDispatcher(components, handlers, link, nowMillis))));
@@ -149,7 +147,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
     @Override
     public void trackerAnswered(Event.TrackerAnswered event) {
-        handlers.receipts().answered(event);
+        handlers.receipts.answered(event);
     }
 
     @Override
@@ -165,12 +163,11 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
     @Override
     public void seedAnswered(Event.SeedAnswered event) {
-        handlers.records()
-                .check(
-                        Optional.empty(),
-                        event.seed().toString(),
-                        components.discovery.peerSources().seedAnswered(event, nowMillis, components.out),
-                        nowMillis);
+        handlers.records.check(
+                Optional.empty(),
+                event.seed().toString(),
+                components.discovery.peerSources().seedAnswered(event, nowMillis, components.out),
+                nowMillis);
     }
 
     @Override
@@ -182,56 +179,53 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
     @Override
     public void submitted(Event.Submitted event) {
-        if (handlers.members().isCutOff()) {
+        if (handlers.members.isCutOff()) {
             components.out.report(new Fact.SubmissionSettled(
                     event.token(), event.transaction().id(), new Verdict.Rejected(Fault.NOT_A_MEMBER)));
         } else {
-            handlers.transactions().submitted(event, nowMillis);
+            handlers.submissions.submitted(event, nowMillis);
         }
     }
 
     @Override
     public void persisted(Event.Persisted event) {
         if (components.ownRecord.persisted(event.token(), nowMillis, components.out)) {
-            handlers.linkLifecycle().sendDelayedHellos(nowMillis);
+            handlers.handshakes.sendDelayedHellos(nowMillis);
         }
-        components.pendingOperations.takeWrite(event.token()).ifPresent(write -> write.visit(new CompletedWrite()));
+        components.operations.takeWrite(event.token()).ifPresent(write -> write.visit(new CompletedWrite()));
     }
 
     @Override
     public void persistFailed(Event.PersistFailed event) {
-        storageRecovery.failed(event.cause(), event.reason(), nowMillis);
+        components.storage.failed(event.cause(), event.reason(), nowMillis);
         components.ownRecord.persistFailed(event.token());
-        components
-                .pendingOperations
-                .takeWrite(event.token())
-                .ifPresent(write -> write.visit(new FailedWrite(event.reason())));
+        components.operations.takeWrite(event.token()).ifPresent(write -> write.visit(new FailedWrite(event.reason())));
     }
 
     private final class CompletedWrite implements PendingOperation.WriteCases {
         @Override
         public void castVote(PendingOperation.CastVote write) {
-            handlers.blocks().apply(handlers.votes().cast(handlers.ownVotes().sign(write)), nowMillis);
+            handlers.importer.apply(handlers.votes.cast(handlers.ownVotes.sign(write)), nowMillis);
         }
 
         @Override
         public void logSubmissions(PendingOperation.LogSubmissions write) {
-            handlers.transactions().logged(write, nowMillis);
+            handlers.submissions.logged(write, nowMillis);
         }
 
         @Override
         public void logBlock(PendingOperation.LogBlock write) {
-            handlers.blocks().logged(write);
+            handlers.importer.logged(write);
         }
 
         @Override
         public void logOwnBlock(PendingOperation.LogOwnBlock write) {
-            handlers.blocks().logged(write, nowMillis);
+            handlers.importer.logged(write, nowMillis);
         }
 
         @Override
         public void tryDiskAgain(PendingOperation.TryDiskAgain write) {
-            storageRecovery.recovered(write).forEach(postponed -> postponed.visit(this));
+            components.storage.recovered(write).forEach(postponed -> postponed.visit(this));
         }
 
         @Override
@@ -241,7 +235,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
         @Override
         public void freeze(PendingOperation.Freeze write) {
-            handlers.blocks().logged(write);
+            handlers.maintenance.logged(write);
         }
 
         @Override
@@ -261,17 +255,17 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
 
         @Override
         public void logSubmissions(PendingOperation.LogSubmissions write) {
-            handlers.transactions().writeFailed(write, reason);
+            handlers.submissions.writeFailed(write, reason);
         }
 
         @Override
         public void logBlock(PendingOperation.LogBlock write) {
-            components.chain.block(write.block()).ifPresent(block -> storageRecovery.postpone(block, write));
+            components.chain.block(write.block()).ifPresent(block -> components.storage.postpone(block, write));
         }
 
         @Override
         public void logOwnBlock(PendingOperation.LogOwnBlock write) {
-            storageRecovery.postpone(write.block(), write);
+            components.storage.postpone(write.block(), write);
         }
 
         /** {@link StorageRecovery#failed} has scheduled the next attempt. */
@@ -297,20 +291,17 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
     @Override
     public void computed(Event.Computed event) {
         if (event.result() instanceof BlockOutcome outcome) {
-            handlers.blocks().checked(outcome, nowMillis);
+            handlers.blocks.checked(outcome, nowMillis);
         } else if (event.result() instanceof MiningOutcome outcome) {
             mined(outcome);
         } else {
-            components
-                    .pendingOperations
-                    .takeCheck(event.token())
-                    .ifPresent(check -> check.visit(new CompletedCheck(event)));
+            components.operations.takeCheck(event.token()).ifPresent(check -> check.visit(new CompletedCheck(event)));
         }
     }
 
     private void mined(MiningOutcome outcome) {
         if (components.producer instanceof Miner miner) {
-            miner.computed(outcome).ifPresent(handlers.blocks()::produced);
+            miner.computed(outcome).ifPresent(handlers.importer::produced);
         }
     }
 
@@ -324,40 +315,40 @@ record EventDispatcher(PeerComponents components, Handlers handlers, StorageReco
         @Override
         public void checkGossip(PendingOperation.CheckGossip check) {
             Optional<Fault> fault =
-                    handlers.transactions().checked(check, (TransactionsChecked) event.result(), nowMillis);
+                    handlers.transactions.checked(check, (TransactionsChecked) event.result(), nowMillis);
             check.from().ifPresent(link -> penalise(link, fault));
         }
 
         @Override
         public void checkSubmissions(PendingOperation.CheckSubmissions check) {
-            handlers.transactions().checked(check, (TransactionsChecked) event.result());
+            handlers.submissions.checked(check, (TransactionsChecked) event.result());
         }
 
         @Override
         public void checkRecords(PendingOperation.CheckRecords check) {
-            Optional<Fault> fault = handlers.records().checked(check, (RecordsChecked) event.result(), nowMillis);
+            Optional<Fault> fault = handlers.records.checked(check, (RecordsChecked) event.result(), nowMillis);
             check.from().ifPresent(link -> penalise(link, fault));
         }
 
         @Override
         public void checkAnswer(PendingOperation.CheckAnswer check) {
-            handlers.receipts().checked(check, (AnswerChecked) event.result(), nowMillis);
+            handlers.receipts.checked(check, (AnswerChecked) event.result(), nowMillis);
         }
 
         @Override
         public void checkReceipt(PendingOperation.CheckReceipt check) {
-            penalise(check.from(), handlers.receipts().checked(check, (ReceiptChecked) event.result()));
+            penalise(check.from(), handlers.receipts.checked(check, (ReceiptChecked) event.result()));
         }
 
         @Override
         public void checkVotes(PendingOperation.CheckVotes check) {
-            penalise(check.from(), handlers.blocks().checked(check, (VotesChecked) event.result(), nowMillis));
+            penalise(check.from(), handlers.importer.checked(check, (VotesChecked) event.result(), nowMillis));
         }
 
         @Override
         public void checkCertificate(PendingOperation.CheckCertificate check) {
-            penalise(check.from(), handlers.certificates().checked(check, (VotesChecked) event.result()));
-            handlers.blocks().apply(handlers.certificates().evaluate(), nowMillis);
+            penalise(check.from(), handlers.certificates.checked(check, (VotesChecked) event.result()));
+            handlers.importer.apply(handlers.certificates.evaluate(), nowMillis);
         }
     }
 }

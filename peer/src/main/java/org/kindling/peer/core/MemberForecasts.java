@@ -9,101 +9,48 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.state.Members;
-import org.kindling.peer.core.discovery.addressbook.Contact;
-import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
-import org.kindling.protocol.message.Message;
 
 /** Predicts what decisions about members would do, from the ledger, the waiting decisions and the peers that run. */
 final class MemberForecasts {
-    /** A link that says nothing about its state has had time to sync after so long. */
-    private static final long SILENT_LINK_MILLIS = 60_000;
-
-    private final PeerComponents components;
     private final NetworkSpec spec;
     private final MemberLedger ledger;
-    private final CarrierHandler carriers;
     private final MemberHandler members;
-    private final VoteParticipation participation;
+    private final MemberPresence presences;
+    private final CarrierHandler carriers;
+    private final Chain chain;
+    private final Mempool mempool;
 
-    MemberForecasts(PeerComponents components, Handlers handlers, VoteParticipation participation) {
-        this.components = components;
-        this.spec = components.setup.spec();
-        this.ledger = new MemberLedger(components);
-        this.carriers = handlers.carriers();
-        this.members = handlers.members();
-        this.participation = participation;
-    }
-
-    // ------------------------------------------------------------------ who runs
-
-    Presence presence(PublicKey key, long nowMillis) {
-        Optional<PublicKey> carrier =
-                carriers.find(known -> known.validator().equals(key)).map(Carrier::node);
-        Optional<PublicKey> carries =
-                carriers.find(known -> known.node().equals(key)).map(Carrier::validator);
-        NodeId node = NodeId.of(carrier.orElse(key));
-        Presence.Contact contact = contact(node, nowMillis);
-        Optional<Contact> known = components.discovery.book().find(node);
-        boolean isVoting = spec.voting().isOn() && participation.hasVotedLately(key, spec.slotAt(nowMillis));
-        long seenMillis = contact == Presence.Contact.NOT_LINKED
-                ? Math.max(known.map(this::lastSeenMillis).orElse(0L), lastVoteMillis(key))
-                : nowMillis;
-        return new Presence(
-                key,
-                ledger.isValidator(key),
-                carrier,
-                carries,
-                contact,
-                isVoting,
-                Math.min(seenMillis, nowMillis),
-                known.flatMap(entry -> entry.dialOrder().stream().findFirst()));
-    }
-
-    private Presence.Contact contact(NodeId node, long nowMillis) {
-        Optional<Boolean> isSynced = node.equals(components.self)
-                ? Optional.of(ledger.isSynced())
-                : components.sessions.find(node).map(session -> isSynced(session, nowMillis));
-        return isSynced.map(synced -> synced ? Presence.Contact.SYNCED : Presence.Contact.SYNCING)
-                .orElse(Presence.Contact.NOT_LINKED);
-    }
-
-    private boolean isSynced(Session session, long nowMillis) {
-        return carriers.of(session.link())
-                .map(Message.Carries::isSynced)
-                .orElse(nowMillis >= session.sinceMillis() + SILENT_LINK_MILLIS);
-    }
-
-    private long lastSeenMillis(Contact contact) {
-        long lifetimeMillis = components.setup.limits().discovery().recordLifetimeMillis();
-        long issuedMillis = contact.record()
-                .map(record -> record.expiryMillis() - lifetimeMillis)
-                .orElse(0L);
-        return Math.max(contact.lastMetMillis(), issuedMillis);
-    }
-
-    private long lastVoteMillis(PublicKey key) {
-        return components
-                .finality
-                .book()
-                .latestOf(key)
-                .map(vote -> spec.beginOf(vote.target().slot()))
-                .orElse(0L);
+    MemberForecasts(
+            NetworkSpec spec,
+            MemberLedger ledger,
+            MemberHandler members,
+            MemberPresence presences,
+            CarrierHandler carriers,
+            Chain chain,
+            Mempool mempool) {
+        this.spec = spec;
+        this.ledger = ledger;
+        this.members = members;
+        this.presences = presences;
+        this.carriers = carriers;
+        this.chain = chain;
+        this.mempool = mempool;
     }
 
     /** A validator runs if it votes. One that cannot have voted yet runs if its peer is ready to. */
     private boolean runs(PublicKey validator, long nowMillis) {
-        Presence presence = presence(validator, nowMillis);
-        boolean isNew = !components.chain.votesInBlocks().voters().before().contains(validator);
+        Presence presence = presences.of(validator, nowMillis);
+        boolean isNew = !chain.votesInBlocks().voters().before().contains(validator);
         return presence.isVoting() || isNew && unfitness(presence).isEmpty();
     }
 
@@ -118,8 +65,6 @@ final class MemberForecasts {
         };
     }
 
-    // ------------------------------------------------------------------ decisions
-
     Forecast forecast(PublicKey key, Optional<MemberRole> role, long nowMillis) {
         Roles roles = new Roles();
         Members.Status before = roles.status(key);
@@ -127,7 +72,7 @@ final class MemberForecasts {
         boolean wasValidator = roles.validators.contains(key);
         roles.set(key, role, before.sequence() + 1);
 
-        Electorate electorate = components.chain.votesInBlocks().voters();
+        Electorate electorate = chain.votesInBlocks().voters();
         List<PublicKey> absent = Stream.concat(electorate.keys().stream(), roles.validators.stream())
                 .distinct()
                 .filter(validator -> !runs(validator, nowMillis))
@@ -173,7 +118,7 @@ final class MemberForecasts {
     private Optional<Forecast.Objection> validatorObjection(
             PublicKey key, Set<PublicKey> after, List<PublicKey> absent, long nowMillis) {
         if (after.contains(key)) {
-            return unfitness(presence(key, nowMillis));
+            return unfitness(presences.of(key, nowMillis));
         }
         if (after.isEmpty()) {
             return Optional.of(Forecast.Objection.LAST_VALIDATOR);
@@ -196,18 +141,18 @@ final class MemberForecasts {
     private final class Roles {
         private final Map<PublicKey, Members.Status> changed = new LinkedHashMap<>();
         private final Set<PublicKey> validators =
-                new TreeSet<>(components.chain.votesInBlocks().successors());
+                new TreeSet<>(chain.votesInBlocks().successors());
         private long admins = Members.admins(ledger::account);
 
         Roles() {
-            for (Transaction waiting : components.mempool.list(components.mempool.size())) {
+            for (Transaction waiting : mempool.list(mempool.size())) {
                 PublicKey sender = waiting.body().sender();
                 if (waiting.body().payload() instanceof Payload.Join join
                         && !status(sender).isKnown()) {
                     set(sender, Optional.of(join.credential().grant().content().role()), 0);
                 }
             }
-            for (Transaction waiting : components.mempool.decisions(components.chain.state(), ledger.nextHeight())) {
+            for (Transaction waiting : mempool.decisions(chain.state(), ledger.nextHeight())) {
                 if (waiting.body().payload() instanceof Payload.ChangeMember change) {
                     MemberChange.Content decision = change.change().content();
                     set(decision.member(), decision.role(), decision.sequence() + 1);

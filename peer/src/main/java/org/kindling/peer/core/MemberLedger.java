@@ -1,15 +1,19 @@
 package org.kindling.peer.core;
 
 import java.util.Optional;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.state.MemberTransactions;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.session.ClockWatch;
+import org.kindling.peer.core.sync.Sync;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.membership.Credential;
 
 /** What the best chain of this peer says about members. */
@@ -17,13 +21,22 @@ final class MemberLedger {
     /** Without a final checkpoint for so many checkpoints the ledger may be old. */
     private static final long OLD_CHECKPOINTS = 10;
 
-    private final PeerComponents components;
     private final NetworkSpec spec;
+    private final Chain chain;
+    private final Finality finality;
+    private final Sync sync;
+    private final ClockWatch clock;
+    private final StorageRecovery storage;
     private final MemberTransactions rules;
 
-    MemberLedger(PeerComponents components) {
-        this.components = components;
-        this.spec = components.setup.spec();
+    MemberLedger(
+            NetworkSpec spec, Chain chain, Finality finality, Sync sync, ClockWatch clock, StorageRecovery storage) {
+        this.spec = spec;
+        this.chain = chain;
+        this.finality = finality;
+        this.sync = sync;
+        this.clock = clock;
+        this.storage = storage;
         this.rules = new MemberTransactions(spec);
     }
 
@@ -36,7 +49,7 @@ final class MemberLedger {
      * role, until the old and the new validators have made the change final together.
      */
     boolean isValidator(PublicKey key) {
-        BranchFinality head = components.chain.votesInBlocks();
+        BranchFinality head = chain.votesInBlocks();
         return head.mayVote(key) || head.mayPropose(key);
     }
 
@@ -55,30 +68,33 @@ final class MemberLedger {
      * blocks prove nothing, because a validator makes them alone, too.
      */
     boolean isOld(long nowMillis) {
-        long ageSlots = spec.slotAt(nowMillis).value()
-                - components.finality.lastFinal().slot().value();
+        long ageSlots = spec.slotAt(nowMillis).value() - lastFinalSlot().value();
         return ageSlots > OLD_CHECKPOINTS * spec.voting().checkpointSlots();
     }
 
     /** Whether a link has blocks that this peer lacks, apart from the next one. */
     boolean isBehind() {
-        return components.sync.isAwaitingHeaders()
-                || components.chain.bestHeader().height().isAbove(nextHeight());
+        return sync.isAwaitingHeaders() || chain.bestHeader().height().isAbove(nextHeight());
     }
 
     /** Whether this peer could vote now, as far as its chain, clock and disk are concerned. */
     boolean isSynced() {
-        return components.chain.height().isAbove(Height.GENESIS)
-                && !isBehind()
-                && !components.clock.isOff()
-                && !components.isStorageBroken;
+        return chain.height().isAbove(Height.GENESIS) && !isBehind() && !clock.isOff() && !storage.isBroken();
     }
 
     Account account(Address address) {
-        return components.chain.state().account(address);
+        return chain.state().account(address);
     }
 
     Height nextHeight() {
-        return components.chain.height().next();
+        return chain.height().next();
+    }
+
+    Slot lastFinalSlot() {
+        return finality.lastFinal().slot();
+    }
+
+    boolean isSupermajorityAlone(PublicKey validator) {
+        return chain.votesInBlocks().isSupermajorityAlone(validator);
     }
 }

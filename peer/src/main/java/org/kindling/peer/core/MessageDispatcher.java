@@ -16,7 +16,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> hello(Message.Hello hello) {
-        handlers.linkLifecycle().heardHello(link, hello, nowMillis);
+        handlers.handshakes.heardHello(link, hello, nowMillis);
         return noFault();
     }
 
@@ -24,9 +24,9 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     public Optional<Fault> goodbye(Message.Goodbye goodbye) {
         if (link.direction() == Direction.OUTBOUND
                 || components.sessions.find(link).isPresent()) {
-            handlers.records().check(Optional.of(link), components.discovery.source(link), goodbye.others(), nowMillis);
+            handlers.records.check(Optional.of(link), components.discovery.source(link), goodbye.others(), nowMillis);
         }
-        handlers.linkLifecycle().heardGoodbye(link, goodbye.reason(), nowMillis);
+        handlers.links.heardGoodbye(link, goodbye.reason(), nowMillis);
         return noFault();
     }
 
@@ -43,19 +43,19 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
                 .sessions
                 .find(link)
                 .ifPresent(session -> components.gossip.heardPong(link, pong, session.pingMillis(), nowMillis));
-        handlers.requests().sendQueuedBlocks(link, nowMillis);
+        handlers.requests.sendQueuedBlocks(link, nowMillis);
         components.gossip.sendQueued(link, components.mempool::find, nowMillis, components.out);
         return noFault();
     }
 
     @Override
     public Optional<Fault> getPeers(Message.GetPeers getPeers) {
-        return handlers.requests().peers(link, getPeers, nowMillis);
+        return handlers.discoveryRequests.peers(link, getPeers, nowMillis);
     }
 
     @Override
     public Optional<Fault> peers(Message.Peers peers) {
-        handlers.records().check(Optional.of(link), components.discovery.source(link), peers.records(), nowMillis);
+        handlers.records.check(Optional.of(link), components.discovery.source(link), peers.records(), nowMillis);
         components
                 .sessions
                 .find(link)
@@ -66,12 +66,12 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> receipt(Message.Receipt receipt) {
-        return handlers.receipts().heard(link, receipt.head(), nowMillis);
+        return handlers.receipts.heard(link, receipt.head(), nowMillis);
     }
 
     @Override
     public Optional<Fault> getSpec(Message.GetSpec getSpec) {
-        return handlers.requests().spec(link, nowMillis);
+        return handlers.discoveryRequests.spec(link, nowMillis);
     }
 
     @Override
@@ -81,7 +81,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> transactions(Message.Transactions transactions) {
-        return handlers.transactions().heard(link, transactions.transactions());
+        return handlers.transactions.heard(link, transactions.transactions());
     }
 
     @Override
@@ -92,7 +92,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> iWant(Message.IWant iWant) {
-        handlers.requests().transactions(link, iWant, nowMillis);
+        handlers.requests.transactions(link, iWant, nowMillis);
         return noFault();
     }
 
@@ -111,66 +111,66 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     @Override
     public Optional<Fault> prune(Message.Prune prune) {
         if (components.gossip.heardPrune(link, prune, nowMillis)) {
-            handlers.records().check(Optional.of(link), components.discovery.source(link), prune.others(), nowMillis);
+            handlers.records.check(Optional.of(link), components.discovery.source(link), prune.others(), nowMillis);
         }
         return noFault();
     }
 
     @Override
     public Optional<Fault> compactBlock(Message.CompactBlock compactBlock) {
-        Optional<Fault> fault = handlers.blocks().heard(link, compactBlock, nowMillis);
-        handlers.requests().checkBranch(link, compactBlock.header(), nowMillis);
+        Optional<Fault> fault = handlers.blocks.heard(link, compactBlock, nowMillis);
+        handlers.requests.checkBranch(link, compactBlock.header(), nowMillis);
         return fault;
     }
 
     @Override
     public Optional<Fault> votes(Message.Votes votes) {
-        handlers.votes().heard(link, votes.votes());
+        handlers.votes.heard(link, votes.votes());
         return noFault();
     }
 
     @Override
     public Optional<Fault> finalised(Message.Final certified) {
-        handlers.certificates().heard(link, certified.certificate());
+        handlers.certificates.heard(link, certified.certificate());
         return noFault();
     }
 
     @Override
     public Optional<Fault> getBlockTransactions(Message.GetBlockTransactions getBlockTransactions) {
-        handlers.requests().blockTransactions(link, getBlockTransactions, nowMillis);
+        handlers.requests.blockTransactions(link, getBlockTransactions, nowMillis);
         return noFault();
     }
 
     @Override
     public Optional<Fault> blockTransactions(Message.BlockTransactions blockTransactions) {
-        return handlers.blocks().heard(link, blockTransactions);
+        return handlers.blocks.heard(link, blockTransactions);
     }
 
     @Override
     public Optional<Fault> getHeaders(Message.GetHeaders getHeaders) {
-        return handlers.requests().headers(link, getHeaders, nowMillis);
+        return handlers.requests.headers(link, getHeaders, nowMillis);
     }
 
     @Override
     public Optional<Fault> headers(Message.Headers headers) {
-        Optional<Fault> fault = handlers.blocks().heard(link, headers, nowMillis);
-        handlers.blocks().apply(handlers.certificates().evaluate(), nowMillis);
+        Optional<Fault> fault = handlers.headers.heard(link, headers, nowMillis);
+        handlers.importer.apply(handlers.certificates.evaluate(), nowMillis);
         if (!headers.headers().isEmpty()) {
-            handlers.requests()
-                    .checkBranch(link, headers.headers().get(headers.headers().size() - 1), nowMillis);
+            handlers.requests.checkBranch(
+                    link, headers.headers().get(headers.headers().size() - 1), nowMillis);
         }
         return fault;
     }
 
     @Override
     public Optional<Fault> getBlocks(Message.GetBlocks getBlocks) {
-        handlers.requests().blocks(link, getBlocks, nowMillis);
+        handlers.requests.blocks(link, getBlocks, nowMillis);
         return noFault();
     }
 
     @Override
     public Optional<Fault> fullBlock(Message.FullBlock fullBlock) {
-        return handlers.blocks().heard(link, fullBlock, nowMillis);
+        return handlers.blocks.heard(link, fullBlock, nowMillis);
     }
 
     @Override
@@ -183,12 +183,12 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> knock(Message.Knock knock) {
-        return handlers.linkLifecycle().heardKnock(link, knock, nowMillis);
+        return handlers.handshakes.heardKnock(link, knock, nowMillis);
     }
 
     @Override
     public Optional<Fault> carries(Message.Carries carries) {
-        return handlers.carriers().heard(link, carries, nowMillis);
+        return handlers.carriers.heard(link, carries, nowMillis);
     }
 
     @Override

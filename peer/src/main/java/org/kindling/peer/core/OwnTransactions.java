@@ -81,7 +81,8 @@ final class OwnTransactions {
 
     private static final long NOT_VOID = Long.MAX_VALUE;
 
-    final Settlement settlement = new Settlement();
+    /** Whether the list on disk may name a transaction that is submitted again. */
+    private boolean isSaveOwed;
 
     /** In no block of the best chain. */
     private final Map<Hash, Transaction> waiting = new LinkedHashMap<>();
@@ -408,7 +409,15 @@ final class OwnTransactions {
 
     /** The latest write of the list may have failed. */
     void saveFailed() {
+        isSaveOwed = true;
         isDroppedUnsaved |= !dropped.isEmpty();
+    }
+
+    /** Whether the next submission must write the list of dropped transactions; true once after a failed save. */
+    boolean takeSaveOwed() {
+        boolean wasOwed = isSaveOwed;
+        isSaveOwed = false;
+        return wasOwed;
     }
 
     // ------------------------------------------------------------------ queries

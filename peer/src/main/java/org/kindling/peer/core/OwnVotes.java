@@ -4,17 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.ConsensusKind;
-import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.boundary.VotingFact;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.consensus.Producer;
 import org.kindling.peer.core.consensus.finality.SigningGuard;
 import org.kindling.peer.core.consensus.finality.VoteTarget;
 import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -29,50 +32,59 @@ import org.kindling.protocol.ledger.Vote;
  * because that block may come late from a clock that is half a slot behind, and outweighs any other.
  *
  * <p>After a start no vote is signed for two intervals, see {@link SigningGuard}, and none before the
- * {@link SigningHistory} is complete.
- *
- * <p>A validator without any peer waits longer. One whose clock is disputed by all reference peers waits until the
- * clock is right, unless it has a supermajority alone. Rationale: with a clock that is hours ahead it would sign for a
- * future slot, and could not sign again before that time. One inbound peer with the same time is enough to sign, even
- * if it could not be dialled yet: a false confirmation only ends the wait early.
+ * {@link SigningHistory} is complete and the {@link VotingClock} is trusted.
  *
  * <p>Only blocks that are on disk with all their ancestors get a vote, so that a final block is on the disks of more
  * than two thirds.
  */
 final class OwnVotes {
-    private static final int ISOLATED_INTERVALS = 10;
-
-    private final PeerComponents components;
+    private final SigningHistory history;
+    private final VotingClock clock;
+    private final Chain chain;
+    private final Finality finality;
+    private final Producer producer;
+    private final PendingOperations operations;
+    private final Outbox out;
     private final NetworkSpec spec;
+    private final NetworkId network;
     private final KeyPair validator;
     private final SigningGuard guard;
-    private final SigningHistory history;
     private final long silentAfterStartMillis;
-    private final long isolatedWaitMillis;
-    private long isolatedUntilMillis;
-    private boolean hasSeenReference;
-    private boolean isClockDisputed;
     private boolean isSilenceReported;
     private boolean isHistoryReported;
     private Slot next;
     /** What the disk knows as signed. */
     private LastSigned written;
 
-    OwnVotes(PeerComponents components, RecoveredState recovered, long nowMillis) {
-        this.components = components;
-        this.spec = components.setup.spec();
-        this.validator = components.setup.validator();
+    /** @param signed what the local key has signed in earlier runs */
+    OwnVotes(
+            PeerSetup setup,
+            LastSigned signed,
+            SigningHistory history,
+            VotingClock clock,
+            Chain chain,
+            Finality finality,
+            Producer producer,
+            PendingOperations operations,
+            Outbox out,
+            long nowMillis) {
+        this.history = history;
+        this.clock = clock;
+        this.chain = chain;
+        this.finality = finality;
+        this.producer = producer;
+        this.operations = operations;
+        this.out = out;
+        this.spec = setup.spec();
+        this.network = spec.id();
+        this.validator = setup.validator();
         this.next = spec.slotAt(nowMillis).plus(1);
-        long intervalMillis =
-                (long) spec.voting().checkpointSlots() * spec.voting().slotMillis();
-        this.silentAfterStartMillis = nowMillis + 2 * intervalMillis;
-        this.isolatedWaitMillis = ISOLATED_INTERVALS * intervalMillis;
-        this.isolatedUntilMillis = nowMillis + isolatedWaitMillis;
-        this.written = recovered.lastSigned();
-        this.history = new SigningHistory(components, recovered, nowMillis);
+        this.silentAfterStartMillis =
+                nowMillis + 2L * spec.voting().checkpointSlots() * spec.voting().slotMillis();
+        this.written = signed;
         this.guard = new SigningGuard(
                 validator.publicKey(),
-                recovered.lastSigned(),
+                signed,
                 spec.slotAt(nowMillis),
                 history.lastPossible(),
                 spec.voting().checkpointSlots());
@@ -86,7 +98,7 @@ final class OwnVotes {
         boolean wasDetected = hasTwin();
         SigningGuard.Origin origin = guard.heardOwn(vote);
         if (hasTwin() && !wasDetected) {
-            components.out.report(new VotingFact.TwinHeard(
+            out.report(new VotingFact.TwinHeard(
                     validator.publicKey(), vote.target().slot()));
         }
         if (origin == SigningGuard.Origin.TWIN || origin == SigningGuard.Origin.FORGOTTEN && !isHistoryMissing()) {
@@ -100,8 +112,8 @@ final class OwnVotes {
     }
 
     private void persistSigned() {
-        components.pendingOperations.expect(
-                components.out.persist(List.of(new StoredEntry.ValidatorSigned(guard.signed()))),
+        operations.expect(
+                out.persist(List.of(new StoredEntry.ValidatorSigned(guard.signed()))),
                 new PendingOperation.Housekeeping());
     }
 
@@ -127,7 +139,11 @@ final class OwnVotes {
 
     /** Whether the clocks of all recent reference peers contradict the local one, so that no vote is signed. */
     boolean isClockDisputed() {
-        return isClockDisputed && isVoting() && !components.isSupermajorityAlone();
+        return clock.isDisputed() && isVoting();
+    }
+
+    void clockJumped(long nowMillis) {
+        clock.jumped(nowMillis);
     }
 
     /**
@@ -150,7 +166,7 @@ final class OwnVotes {
     private boolean isVoting() {
         boolean isActive = switch (ConsensusKind.of(spec)) {
             case PROOF_OF_WORK -> true;
-            case STAKE -> components.producer.isRunning();
+            case STAKE -> producer.isRunning();
         };
         return spec.voting().isOn() && isActive;
     }
@@ -168,8 +184,8 @@ final class OwnVotes {
             return;
         }
         boolean isLate = slot.isAfter(next);
-        compareClocks();
-        if (!isLate && isReady && !isHistoryMissing() && isClockTrusted(nowMillis)) {
+        clock.compare();
+        if (!isLate && isReady && !isHistoryMissing() && clock.isTrusted(nowMillis)) {
             reportSilence();
             content(slot).ifPresent(this::persistRecord);
         }
@@ -184,16 +200,16 @@ final class OwnVotes {
         }
         if (isComplete || isVoting() && isHistoryMissing() && !isHistoryReported) {
             isHistoryReported = true;
-            components.out.report(new VotingFact.HistoryMissing(validator.publicKey(), !isComplete));
+            out.report(new VotingFact.HistoryMissing(validator.publicKey(), !isComplete));
         }
     }
 
     /** Whether the block of the slot's first proposer is written, so that there is no need to wait. */
     private boolean isFirstBlockWritten(Slot slot) {
-        BlockHeader head = components.chain.headHeader();
+        BlockHeader head = chain.headHeader();
         return slot.equals(next)
                 && isOfFirstProposer(head, slot)
-                && components.chain.checkpoints().isWritten(head.id());
+                && chain.checkpoints().isWritten(head.id());
     }
 
     private boolean isOfFirstProposer(BlockHeader head, Slot slot) {
@@ -206,35 +222,6 @@ final class OwnVotes {
         };
     }
 
-    /** Discards all observations of other clocks, which refer to the previous local time. */
-    void clockJumped(long nowMillis) {
-        isClockDisputed = false;
-        hasSeenReference = false;
-        isolatedUntilMillis = nowMillis + isolatedWaitMillis;
-    }
-
-    /** Updates the comparison with other clocks. Without reference peers the last result stays. */
-    private void compareClocks() {
-        if (!components.clock.hasReference()) {
-            return;
-        }
-        hasSeenReference = true;
-        boolean wasDisputed = isClockDisputed;
-        long offset = components.clock.likelyOffsetMillis();
-        isClockDisputed = Math.abs(offset) > isolatedWaitMillis;
-        if (isClockDisputed() && !wasDisputed && !components.clock.isOff()) {
-            components.out.report(new Fact.ClockOff(offset));
-        }
-    }
-
-    private boolean isClockTrusted(long nowMillis) {
-        return components.isSupermajorityAlone()
-                || (!isClockDisputed
-                        && (hasSeenReference
-                                || components.clock.isConfirmedByAnyLink()
-                                || nowMillis >= isolatedUntilMillis));
-    }
-
     /**
      * The vote of this slot: from the checkpoint justified by the blocks up to the head to the one that
      * {@link VoteTarget} chooses.
@@ -242,24 +229,21 @@ final class OwnVotes {
      * <p>Only blocks on disk count, so that everything that justifies the source is available after a restart.
      */
     private Optional<Vote.Content> content(Slot slot) {
-        Checkpoint source = components.finality.source();
+        Checkpoint source = finality.source();
         boolean isReady = slot.isAfter(source.slot())
                 && slot.value() % spec.voting().checkpointSlots() == 0
-                && components.chain.votesInBlocks().voters().contains(validator.publicKey())
-                && components
-                        .chain
-                        .checkpoints()
-                        .isWritten(components.chain.head().block());
+                && chain.votesInBlocks().voters().contains(validator.publicKey())
+                && chain.checkpoints().isWritten(chain.head().block());
         return isReady
                 ? target(slot, source.slot())
-                        .map(components.chain.checkpoints()::at)
-                        .filter(to -> components.chain.checkpoints().isOn(to, source))
-                        .map(to -> new Vote.Content(components.network, spec.branch(), source, to))
+                        .map(chain.checkpoints()::at)
+                        .filter(to -> chain.checkpoints().isOn(to, source))
+                        .map(to -> new Vote.Content(network, spec.branch(), source, to))
                 : Optional.empty();
     }
 
     private Optional<Slot> target(Slot slot, Slot source) {
-        Slot lastFinal = components.finality.lastFinal().slot();
+        Slot lastFinal = finality.lastFinal().slot();
         return VoteTarget.at(
                 slot,
                 new VoteTarget.Position(
@@ -273,17 +257,16 @@ final class OwnVotes {
         long until = silentUntilMillis();
         if (until > 0 && !isSilenceReported) {
             isSilenceReported = true;
-            components.out.report(new VotingFact.SignedAhead(validator.publicKey(), until));
+            out.report(new VotingFact.SignedAhead(validator.publicKey(), until));
         }
     }
 
     private void persistRecord(Vote.Content content) {
         if (guard.silence(content).isEmpty()) {
             guard.signs(content);
-            List<StoredEntry> entries = new ArrayList<>(components.finality.entriesFor(content.source()));
+            List<StoredEntry> entries = new ArrayList<>(finality.entriesFor(content.source()));
             entries.add(new StoredEntry.ValidatorSigned(guard.signed()));
-            components.pendingOperations.expect(
-                    components.out.persist(entries), new PendingOperation.CastVote(content));
+            operations.expect(out.persist(entries), new PendingOperation.CastVote(content));
         }
     }
 

@@ -29,8 +29,7 @@ import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
- * Components and configuration of one peer. Components do not know each other; {@link Peer} and its handlers connect
- * them.
+ * The components of one peer. Only the classes that wire it see them all; each handler receives those that it uses.
  */
 final class PeerComponents {
     /** Block intervals without a new block after which a random link is asked for headers. */
@@ -43,7 +42,7 @@ final class PeerComponents {
     final NetworkId announced;
 
     final Outbox out = new Outbox();
-    final PendingOperations pendingOperations = new PendingOperations();
+    final PendingOperations operations = new PendingOperations();
     final Sessions sessions;
     final ClockWatch clock;
     final Discovery discovery;
@@ -58,12 +57,11 @@ final class PeerComponents {
     final Finality finality;
     final Producer producer;
     final SlotLoadMonitor slotLoad;
-    final CongestionControl congestion;
-    final SubmissionRate submissionRate;
-    /** Whether the disk refuses writes; set and cleared by {@link StorageRecovery}. */
-    boolean isStorageBroken;
-    /** Set once when the operator stops this peer. */
-    boolean isLeaving;
+    final Backpressure backpressure;
+    final Settlement settlement;
+    final StorageRecovery storage;
+    final VoteParticipation participation;
+    final ValidatorExits exits;
 
     PeerComponents(PeerSetup setup, RecoveredState recoveredState, long nowMillis) {
         Limits limits = setup.limits();
@@ -80,17 +78,23 @@ final class PeerComponents {
         this.mempool = new Mempool(setup.spec(), limits.mempool());
         this.chain = new Chain(setup.spec(), limits, setup.archive(), recoveredState);
         this.clock = new ClockWatch(sessions, discovery::hasEverAnswered, chain.futureMillisMax());
-        this.finality = new Finality(setup.spec(), chain, recoveredState, pendingOperations);
+        this.finality = new Finality(setup.spec(), chain, recoveredState, operations);
         this.sync = new Sync(limits.sync(), chain, setup.random(), quietMillis(setup.spec()), nowMillis);
+        this.backpressure = new Backpressure(setup, chain, mempool, gossip);
         this.producer = producer(nowMillis);
         this.slotLoad =
                 new SlotLoadMonitor(setup.spec(), chain, setup.validator().publicKey(), nowMillis);
-        this.congestion = new CongestionControl(slotMillis(setup.spec()));
-        this.submissionRate = new SubmissionRate(slotMillis(setup.spec()));
+
         if (setup.isMining()) {
             producer.start();
         }
         this.ownRecord = new OwnRecord(setup, localAddress, recoveredState.recordSequence(), roles(), nowMillis);
+        this.storage = new StorageRecovery(ownRecord, operations, out);
+        this.settlement = new Settlement(setup.spec(), chain, finality);
+        recoveredState.snapshot().ifPresent(settlement::startAt);
+        this.participation = new VoteParticipation(
+                chain, finality.book(), setup.spec().voting().checkpointSlots());
+        this.exits = new ValidatorExits(setup, recoveredState.lastSigned(), chain, finality);
     }
 
     private Producer producer(long nowMillis) {
@@ -98,7 +102,7 @@ final class PeerComponents {
                 setup.spec(),
                 chain,
                 mempool,
-                () -> congestion.nextBlockBytesMax(mempool.bytes(), unsentBytes()),
+                backpressure::nextBlockBytesMax,
                 () -> finality.book().votesForBlocks(),
                 () -> finality.guilt());
         return switch (ConsensusKind.of(setup.spec())) {
@@ -109,7 +113,7 @@ final class PeerComponents {
                         setup.spec(),
                         templates,
                         chain::votesInBlocks,
-                        () -> congestion.standInWaitMillis(mempool.bytes(), unsentBytes()),
+                        backpressure::standInWaitMillis,
                         setup.validator(),
                         setup.rewardTo(),
                         nowMillis);
@@ -133,32 +137,7 @@ final class PeerComponents {
         return new DiscoveryContext(ownRecord.current(), sessions, chain.tip(), chain.bestHeader(), chain::block);
     }
 
-    private static long slotMillis(NetworkSpec spec) {
-        return ConsensusKind.of(spec) == ConsensusKind.STAKE ? spec.voting().slotMillis() : 0;
-    }
-
     private static long quietMillis(NetworkSpec spec) {
         return QUIET_INTERVALS * spec.blockIntervalMillis();
-    }
-
-    /** Size of the transactions that links could not take yet; 0 for a validator that needs no other votes. */
-    long unsentBytes() {
-        return unlessAlone(gossip.unsentBytes());
-    }
-
-    /** The estimated time until they are sent. */
-    long unsentMillis(long nowMillis) {
-        return unlessAlone(gossip.unsentMillis(nowMillis));
-    }
-
-    private long unlessAlone(long unsent) {
-        return unsent > 0 && isSupermajorityAlone() ? 0 : unsent;
-    }
-
-    /** Whether the votes of the local key alone make a checkpoint final. */
-    boolean isSupermajorityAlone() {
-        return chain.votesInBlocks()
-                .voters()
-                .isSupermajority(List.of(setup.validator().publicKey()));
     }
 }

@@ -4,14 +4,19 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.TrackerFault;
+import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.validation.CheckAnswer;
 import org.kindling.peer.core.validation.CheckAnswer.AnswerChecked;
 import org.kindling.peer.core.validation.CheckReceipt;
 import org.kindling.peer.core.validation.CheckReceipt.ReceiptChecked;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.announce.TrackerHead;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
 
 /**
@@ -21,15 +26,38 @@ import org.kindling.protocol.identity.PeerRecord;
  * is ignored. Rationale: on plain HTTP a proxy can sign replies with its own key. Of one link at most one receipt
  * within a few seconds is checked, and only for trackers that also answer this peer.
  */
-record ReceiptHandler(PeerComponents components, RecordHandler records) {
+final class ReceiptHandler {
+    private final NetworkId announced;
+    private final Sessions sessions;
+    private final Discovery discovery;
+    private final LocalAddress localAddress;
+    private final RecordHandler records;
+    private final PendingOperations operations;
+    private final Outbox out;
+
+    ReceiptHandler(
+            NetworkId announced,
+            Sessions sessions,
+            Discovery discovery,
+            LocalAddress localAddress,
+            RecordHandler records,
+            PendingOperations operations,
+            Outbox out) {
+        this.announced = announced;
+        this.sessions = sessions;
+        this.discovery = discovery;
+        this.localAddress = localAddress;
+        this.records = records;
+        this.operations = operations;
+        this.out = out;
+    }
+
     void answered(Event.TrackerAnswered event) {
-        components
-                .discovery
+        discovery
                 .peerSources()
                 .question(event.tracker())
-                .ifPresent(asked -> components.pendingOperations.expect(
-                        components.out.compute(new CheckAnswer(asked, event.reply())),
-                        new PendingOperation.CheckAnswer(event)));
+                .ifPresent(asked -> operations.expect(
+                        out.compute(new CheckAnswer(asked, event.reply())), new PendingOperation.CheckAnswer(event)));
     }
 
     void checked(PendingOperation.CheckAnswer operation, AnswerChecked outcome, long nowMillis) {
@@ -39,32 +67,31 @@ record ReceiptHandler(PeerComponents components, RecordHandler records) {
             Event.TrackerSilent silence = new Event.TrackerSilent(
                     tracker,
                     TrackerFault.Kind.INVALID_ANSWER.with(outcome.flaw().get()));
-            components.discovery.peerSources().trackerSilent(silence, nowMillis, components.out);
-            components.localAddress.trackerSilent(tracker);
+            discovery.peerSources().trackerSilent(silence, nowMillis, out);
+            localAddress.trackerSilent(tracker);
             return;
         }
-        List<PeerRecord> hints = components.discovery.peerSources().trackerAnswered(event, nowMillis, components.out);
-        String source = components.discovery.trackerAudit().source(tracker);
-        if (components.discovery.trackerAudit().isBelieved(tracker)) {
-            components.localAddress.trackerSaw(tracker, source, event.reply().seenHost());
+        List<PeerRecord> hints = discovery.peerSources().trackerAnswered(event, nowMillis, out);
+        String source = discovery.trackerAudit().source(tracker);
+        if (discovery.trackerAudit().isBelieved(tracker)) {
+            localAddress.trackerSaw(tracker, source, event.reply().seenHost());
         } else {
-            components.localAddress.trackerSilent(tracker);
+            localAddress.trackerSilent(tracker);
         }
         records.check(Optional.empty(), source, hints, nowMillis);
     }
 
     /** @return the fault of a link that shows a receipt of another node */
     Optional<Fault> heard(LinkId from, TrackerHead head, long nowMillis) {
-        Optional<Session> session = components.sessions.find(from);
-        if (session.isEmpty() || !head.content().network().equals(components.announced)) {
+        Optional<Session> session = sessions.find(from);
+        if (session.isEmpty() || !head.content().network().equals(announced)) {
             return Optional.empty();
         }
         if (!head.content().caller().equals(session.get().node())) {
             return Optional.of(Fault.RECEIPT_FORGED);
         }
-        if (components.discovery.trackerAudit().isWorthChecking(session.get().node(), head, nowMillis)) {
-            components.pendingOperations.expect(
-                    components.out.compute(new CheckReceipt(head)), new PendingOperation.CheckReceipt(from, head));
+        if (discovery.trackerAudit().isWorthChecking(session.get().node(), head, nowMillis)) {
+            operations.expect(out.compute(new CheckReceipt(head)), new PendingOperation.CheckReceipt(from, head));
         }
         return Optional.empty();
     }
@@ -74,7 +101,7 @@ record ReceiptHandler(PeerComponents components, RecordHandler records) {
         if (!outcome.isTrue()) {
             return Optional.of(Fault.RECEIPT_FORGED);
         }
-        components.discovery.trackerAudit().receipt(operation.head());
+        discovery.trackerAudit().receipt(operation.head());
         return Optional.empty();
     }
 }

@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.validation.CheckRecords;
 import org.kindling.peer.core.validation.CheckRecords.RecordsChecked;
 import org.kindling.peer.core.validation.VerifiedRecord;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
 
 /**
@@ -19,12 +22,25 @@ import org.kindling.protocol.identity.PeerRecord;
  * Rationale: records are free to make and arrive repeatedly, while signature checks cost time.
  */
 final class RecordHandler {
-    private final PeerComponents components;
+    private final Limits.Discovery limits;
+    private final NetworkId announced;
+    private final Discovery discovery;
+    private final PendingOperations operations;
+    private final Outbox out;
     private final Map<LinkId, Integer> inCheckOf = new LinkedHashMap<>();
     private int inCheck;
 
-    RecordHandler(PeerComponents components) {
-        this.components = components;
+    RecordHandler(
+            Limits.Discovery limits,
+            NetworkId announced,
+            Discovery discovery,
+            PendingOperations operations,
+            Outbox out) {
+        this.limits = limits;
+        this.announced = announced;
+        this.discovery = discovery;
+        this.operations = operations;
+        this.out = out;
     }
 
     /** Requests a signature check of all records that contain new information. */
@@ -32,18 +48,18 @@ final class RecordHandler {
         if (records.isEmpty()) {
             return;
         }
-        List<PeerRecord> worth = components.discovery.worthChecking(records, nowMillis);
+        List<PeerRecord> worth = discovery.worthChecking(records, nowMillis);
         List<PeerRecord> news = worth.subList(0, Math.min(worth.size(), room(from)));
         if (!news.isEmpty()) {
             count(from, news.size());
-            components.pendingOperations.expect(
-                    components.out.compute(new CheckRecords(news, components.announced, nowMillis)),
+            operations.expect(
+                    out.compute(new CheckRecords(news, announced, nowMillis)),
                     new PendingOperation.CheckRecords(from, source, news));
         }
     }
 
     private int room(Optional<LinkId> from) {
-        Limits.Discovery limits = components.setup.limits().discovery();
+
         int share = limits.recordsCheckedAtOnce()
                 - from.map(link -> inCheckOf.getOrDefault(link, 0)).orElse(0);
         return Math.max(0, Math.min(share, limits.recordsInCheckMax() - inCheck));
@@ -58,15 +74,14 @@ final class RecordHandler {
     /** @return the fault of the link that sent them, if one was invalid */
     Optional<Fault> checked(PendingOperation.CheckRecords operation, RecordsChecked outcome, long nowMillis) {
         count(operation.from(), -operation.records().size());
-        components.discovery.learned(
+        discovery.learned(
                 outcome.verified().stream().map(VerifiedRecord::record).toList(), operation.source(), nowMillis);
         if (operation.from().isEmpty()) {
-            components
-                    .discovery
+            discovery
                     .peerSources()
                     .refused(operation.source(), outcome.refused().size());
             if (outcome.refused().stream().anyMatch(refusal -> refusal.fault() == Fault.RECORD_FORGED)) {
-                components.discovery.trackerAudit().forged(operation.source());
+                discovery.trackerAudit().forged(operation.source());
             }
         }
         return outcome.refused().stream()

@@ -2,9 +2,14 @@ package org.kindling.peer.core;
 
 import java.util.List;
 import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
 import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.RecoveredState.Signatures;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.session.Sessions;
+import org.kindling.peer.core.sync.Sync;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Electorate;
@@ -43,7 +48,11 @@ final class SigningHistory {
     /** Time for the first link, if the operator has confirmed that signatures are lost. */
     private static final long FIRST_LINK_MILLIS = 60_000;
 
-    private final PeerComponents components;
+    private final Chain chain;
+    private final Finality finality;
+    private final Sync sync;
+    private final Sessions sessions;
+    private final Discovery discovery;
     private final NetworkSpec spec;
     private final PublicKey self;
     private final Signatures signatures;
@@ -56,10 +65,22 @@ final class SigningHistory {
     /** The latest slot in which this peer lacked a link that it needed, or fetched old blocks. */
     private Slot calm;
 
-    SigningHistory(PeerComponents components, RecoveredState recovered, long nowMillis) {
-        this.components = components;
-        this.spec = components.setup.spec();
-        this.self = components.setup.validator().publicKey();
+    SigningHistory(
+            PeerSetup setup,
+            RecoveredState recovered,
+            Chain chain,
+            Finality finality,
+            Sync sync,
+            Sessions sessions,
+            Discovery discovery,
+            long nowMillis) {
+        this.chain = chain;
+        this.finality = finality;
+        this.sync = sync;
+        this.sessions = sessions;
+        this.discovery = discovery;
+        this.spec = setup.spec();
+        this.self = setup.validator().publicKey();
         this.signatures = recovered.signatures();
         this.startMillis = nowMillis;
         this.start = spec.slotAt(nowMillis);
@@ -75,11 +96,11 @@ final class SigningHistory {
     }
 
     private Electorate voters() {
-        return components.chain.votesInBlocks().voters();
+        return chain.votesInBlocks().voters();
     }
 
     private boolean isSupermajorityAlone() {
-        return voters().isSupermajority(List.of(self));
+        return chain.votesInBlocks().isSupermajorityAlone(self);
     }
 
     /** The latest slot for which the key may have signed before the start, with the clock of another machine. */
@@ -120,30 +141,28 @@ final class SigningHistory {
     }
 
     private boolean isFetching(long nowMillis) {
-        return components.sync.isCatchingUp(nowMillis)
-                || components.sync.isAwaitingHeaders()
-                || components.chain.isBehindBestHeader();
+        return sync.isCatchingUp(nowMillis) || sync.isAwaitingHeaders() || chain.isBehindBestHeader();
     }
 
     /** Whether a peer with later blocks may still be found. */
     private boolean isFirstLinkPending(long nowMillis) {
         return signatures == Signatures.ABANDONED
-                && components.sessions.settled().isEmpty()
+                && sessions.settled().isEmpty()
                 && (arePeersNamed() || nowMillis < startMillis + FIRST_LINK_MILLIS);
     }
 
     private boolean arePeersNamed() {
-        return components.discovery.book().manual() > 0;
+        return discovery.book().manual() > 0;
     }
 
     private boolean needsLink() {
-        return components.sessions.settled().isEmpty()
+        return sessions.settled().isEmpty()
                 && (signatures == Signatures.ABANDONED ? arePeersNamed() : !isSupermajorityAlone());
     }
 
     /** Whether the validators that have not voted since the start, this one included, could decide nothing alone. */
     private boolean isWitnessed() {
-        Hash head = components.chain.head().block();
+        Hash head = chain.head().block();
         List<PublicKey> silent = voters().keys().stream()
                 .filter(validator -> validator.equals(self) || !hasVotedSinceStart(validator, head))
                 .toList();
@@ -151,18 +170,15 @@ final class SigningHistory {
     }
 
     private boolean hasVotedSinceStart(PublicKey validator, Hash head) {
-        return components
-                .finality
-                .book()
+        return finality.book()
                 .latestOf(validator)
                 .filter(vote -> vote.target().slot().isAfter(start))
-                .filter(vote ->
-                        components.chain.checkpoints().isAncestor(vote.target().block(), head))
+                .filter(vote -> chain.checkpoints().isAncestor(vote.target().block(), head))
                 .isPresent();
     }
 
     private boolean isSettled(Slot now) {
-        Slot justified = components.chain.votesInBlocks().justified().slot();
+        Slot justified = chain.votesInBlocks().justified().slot();
         int checkpoints = justified.isAfter(lastPossible()) ? LISTENING_CHECKPOINTS : SETTLED_CHECKPOINTS;
         return !witnessed.equals(Slot.GENESIS) && hasPassed(checkpoints, witnessed, now);
     }

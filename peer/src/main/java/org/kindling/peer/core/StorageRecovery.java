@@ -5,9 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.StorageFault;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.core.discovery.selfaddress.OwnRecord;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 
@@ -16,27 +18,37 @@ import org.kindling.protocol.ledger.Block;
  *
  * <p>Blocks that could not be written are kept and written first once the disk works again. Until then no other blocks
  * are requested, so their number is bounded by those in flight. Rationale: a peer must recover from an hour with a full
- * disk without a manual restart (F11). A log whose sync failed refuses all later writes by itself, so a retry cannot
+ * disk without a manual restart. A log whose sync failed refuses all later writes by itself, so a retry cannot
  * hide a loss.
  */
 final class StorageRecovery {
-    /** Well within the ten seconds after which a disk with free space must be in use again (F11). */
+    /** Well within the ten seconds after which a disk with free space must be in use again. */
     private static final long RETRY_MILLIS = 5_000;
 
-    private final PeerComponents components;
+    private final OwnRecord ownRecord;
+    private final PendingOperations operations;
+    private final Outbox out;
     private final Map<Hash, Block> unwritten = new LinkedHashMap<>();
     private final List<PendingOperation.Write> postponed = new ArrayList<>();
     private long retryAtMillis = Long.MAX_VALUE;
+    private boolean isBroken;
 
-    StorageRecovery(PeerComponents components) {
-        this.components = components;
+    StorageRecovery(OwnRecord ownRecord, PendingOperations operations, Outbox out) {
+        this.ownRecord = ownRecord;
+        this.operations = operations;
+        this.out = out;
+    }
+
+    /** Whether the disk refuses writes. */
+    boolean isBroken() {
+        return isBroken;
     }
 
     /** Handles a refused write. */
     void failed(StorageFault cause, String reason, long nowMillis) {
-        if (!components.isStorageBroken) {
-            components.isStorageBroken = true;
-            components.out.report(new Fact.StorageFailed(cause, reason));
+        if (!isBroken) {
+            isBroken = true;
+            out.report(new Fact.StorageFailed(cause, reason));
         }
         if (retryAtMillis == Long.MAX_VALUE) {
             retryAtMillis = nowMillis + RETRY_MILLIS;
@@ -57,10 +69,10 @@ final class StorageRecovery {
         retryAtMillis = Long.MAX_VALUE;
         List<StoredEntry> entries = new ArrayList<>();
         unwritten.values().forEach(block -> entries.add(new StoredEntry.CheckedBlock(block)));
-        StoredEntry.RecordSequence probe = components.ownRecord.furtherReservation();
+        StoredEntry.RecordSequence probe = ownRecord.furtherReservation();
         entries.add(probe);
-        Token token = components.out.persist(entries);
-        components.pendingOperations.expect(token, new PendingOperation.TryDiskAgain(probe.sequence()));
+        Token token = out.persist(entries);
+        operations.expect(token, new PendingOperation.TryDiskAgain(probe.sequence()));
     }
 
     /**
@@ -69,9 +81,9 @@ final class StorageRecovery {
      * @return postponed operations in their original order
      */
     List<PendingOperation.Write> recovered(PendingOperation.TryDiskAgain attempt) {
-        components.ownRecord.reserved(attempt.sequence());
-        components.isStorageBroken = false;
-        components.out.report(new Fact.StorageRecovered(unwritten.size()));
+        ownRecord.reserved(attempt.sequence());
+        isBroken = false;
+        out.report(new Fact.StorageRecovered(unwritten.size()));
         List<PendingOperation.Write> resumed = List.copyOf(postponed);
         unwritten.clear();
         postponed.clear();
@@ -79,6 +91,6 @@ final class StorageRecovery {
     }
 
     long nextDeadline() {
-        return retryAtMillis;
+        return isBroken ? retryAtMillis : Long.MAX_VALUE;
     }
 }

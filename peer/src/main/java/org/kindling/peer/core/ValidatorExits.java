@@ -1,7 +1,9 @@
 package org.kindling.peer.core;
 
 import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView.Exit;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Amount;
@@ -21,20 +23,24 @@ final class ValidatorExits {
     private static final int CHECKPOINTS_TO_SETTLE = 3;
     private static final int CHECKPOINTS_TO_BE_FINAL = 2;
 
-    private final PeerComponents components;
+    private final Chain chain;
+    private final Finality finality;
+    private final NetworkSpec spec;
     private final PublicKey own;
     private boolean hasBeenValidator;
 
     /** @param signed what the local key has signed in earlier runs */
-    ValidatorExits(PeerComponents components, LastSigned signed) {
-        this.components = components;
-        this.own = components.setup.validator().publicKey();
+    ValidatorExits(PeerSetup setup, LastSigned signed, Chain chain, Finality finality) {
+        this.chain = chain;
+        this.finality = finality;
+        this.spec = setup.spec();
+        this.own = setup.validator().publicKey();
         this.hasBeenValidator = !signed.equals(LastSigned.NOTHING);
     }
 
     /** Called after every step. */
     void wake() {
-        hasBeenValidator = hasBeenValidator || components.chain.votesInBlocks().mayVote(own);
+        hasBeenValidator = hasBeenValidator || chain.votesInBlocks().mayVote(own);
     }
 
     boolean hasBeenValidator() {
@@ -42,7 +48,7 @@ final class ValidatorExits {
     }
 
     Exit of(PublicKey validator) {
-        BranchFinality head = components.chain.votesInBlocks();
+        BranchFinality head = chain.votesInBlocks();
         Amount stake = Amount.of(head.stakeOf(validator));
         Exit.Stage stage = stage(head, validator);
         return new Exit(stage, stake, stage == Exit.Stage.DONE ? 0 : millis(checkpointsLeft(head, validator)));
@@ -59,10 +65,8 @@ final class ValidatorExits {
     }
 
     private boolean mayVoteAtLastFinal(PublicKey validator) {
-        return components
-                .chain
-                .checkpoints()
-                .votesAt(components.finality.persisted().last().block())
+        return chain.checkpoints()
+                .votesAt(finality.persisted().last().block())
                 .filter(state -> state.mayVote(validator))
                 .isPresent();
     }
@@ -76,7 +80,7 @@ final class ValidatorExits {
     }
 
     private long millis(int checkpoints) {
-        NetworkSpec spec = components.setup.spec();
+
         return (long) checkpoints
                 * spec.voting().checkpointSlots()
                 * spec.voting().slotMillis();

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.validation.CheckVotes;
 import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.Fault;
@@ -19,30 +22,45 @@ import org.kindling.protocol.ledger.Vote;
  * Processes received votes: filters known ones, has signatures checked, counts votes for known blocks, and relays new
  * ones.
  *
- * <p>Resulting changes of the chain are returned for {@link BlockHandler} to handle.
+ * <p>Resulting changes of the chain are returned for the caller to handle.
  */
 final class VoteHandler {
     private static final int IN_CHECK_MAX = 4_096;
 
-    private final PeerComponents components;
+    private final Chain chain;
+    private final Finality finality;
+    private final Gossip gossip;
     private final OwnVotes ownVotes;
     private final CertificateHandler certificates;
+    private final PendingOperations operations;
+    private final Outbox out;
     private final Set<Vote> inCheck = new LinkedHashSet<>();
     private final EarlyVotes early = new EarlyVotes();
 
-    VoteHandler(PeerComponents components, OwnVotes ownVotes, CertificateHandler certificates) {
-        this.components = components;
+    VoteHandler(
+            Chain chain,
+            Finality finality,
+            Gossip gossip,
+            OwnVotes ownVotes,
+            CertificateHandler certificates,
+            PendingOperations operations,
+            Outbox out) {
+        this.chain = chain;
+        this.finality = finality;
+        this.gossip = gossip;
         this.ownVotes = ownVotes;
         this.certificates = certificates;
+        this.operations = operations;
+        this.out = out;
     }
 
     void heard(LinkId from, List<Vote> votes) {
-        components.gossip.noteVotes(from, votes);
+        gossip.noteVotes(from, votes);
         List<Vote> unchecked = votes.stream().filter(this::isWorthChecking).toList();
         if (!unchecked.isEmpty() && inCheck.size() + unchecked.size() <= IN_CHECK_MAX) {
             inCheck.addAll(unchecked);
-            Token token = components.out.compute(new CheckVotes(unchecked));
-            components.pendingOperations.expect(token, new PendingOperation.CheckVotes(from, unchecked));
+            Token token = out.compute(new CheckVotes(unchecked));
+            operations.expect(token, new PendingOperation.CheckVotes(from, unchecked));
         }
     }
 
@@ -53,13 +71,13 @@ final class VoteHandler {
      * what it has signed.
      */
     private boolean isWorthChecking(Vote vote) {
-        BranchFinality headVotes = components.chain.votesInBlocks();
+        BranchFinality headVotes = chain.votesInBlocks();
         if (ownVotes.isNews(vote) && !inCheck.contains(vote)) {
             return true;
         }
-        return components.finality.book().isInTime(vote.target().slot())
+        return finality.book().isInTime(vote.target().slot())
                 && !inCheck.contains(vote)
-                && !components.finality.book().contains(vote)
+                && !finality.book().contains(vote)
                 && !early.contains(vote)
                 && (headVotes.voters().contains(vote.validator()) || headVotes.mayPropose(vote.validator()));
     }
@@ -75,7 +93,7 @@ final class VoteHandler {
             }
         }
         if (!newVotes.isEmpty()) {
-            components.gossip.relay(operation.from(), newVotes);
+            gossip.relay(operation.from(), newVotes);
         }
         boolean isForged = outcome.trulySigned().size() < operation.votes().size();
         return isForged ? Optional.of(Fault.VOTE_FORGED) : Optional.empty();
@@ -85,7 +103,7 @@ final class VoteHandler {
     List<ChainChange> cast(Vote own) {
         List<ChainChange> changes = new ArrayList<>();
         count(own, changes);
-        components.gossip.publish(own, components.out);
+        gossip.publish(own, out);
         return changes;
     }
 
@@ -93,7 +111,7 @@ final class VoteHandler {
     List<Vote> uncounted(Block block) {
         List<Vote> uncounted = new ArrayList<>();
         for (Vote vote : block.votes().cast()) {
-            if (!components.finality.book().contains(vote)) {
+            if (!finality.book().contains(vote)) {
                 uncounted.add(vote);
             }
         }
@@ -106,24 +124,24 @@ final class VoteHandler {
         block.votes().cast().forEach(ownVotes::heard);
         uncounted(block).forEach(vote -> count(vote, changes));
         early.remove(block.id()).forEach(vote -> count(vote, changes));
-        changes.addAll(components.finality.applied(block.id(), components.out));
+        changes.addAll(finality.applied(block.id(), out));
         changes.addAll(certificates.evaluate());
         return changes;
     }
 
     /** @return whether the vote is worth relaying */
     private boolean count(Vote vote, List<ChainChange> changes) {
-        if (components.finality.addVote(vote, components.out, changes)) {
+        if (finality.addVote(vote, out, changes)) {
             checkEarlyForGuilt(vote);
             return true;
         }
-        boolean isFirstProof = components.finality.checkForGuilt(vote, components.out);
-        boolean isBlockUnknown = !components.chain.hasBlock(vote.target().block());
+        boolean isFirstProof = finality.checkForGuilt(vote, out);
+        boolean isBlockUnknown = !chain.hasBlock(vote.target().block());
         return isBlockUnknown && early.add(vote) || isFirstProof;
     }
 
     /** Rationale: the block of an early vote may never arrive, but the vote can prove guilt nevertheless. */
     private void checkEarlyForGuilt(Vote counted) {
-        early.contradicting(counted).forEach(vote -> components.finality.checkForGuilt(vote, components.out));
+        early.contradicting(counted).forEach(vote -> finality.checkForGuilt(vote, out));
     }
 }

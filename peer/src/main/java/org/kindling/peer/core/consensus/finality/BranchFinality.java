@@ -202,6 +202,11 @@ public final class BranchFinality {
         return validatorRecords.electorate();
     }
 
+    /** Whether the votes of this key alone make a checkpoint final. */
+    public boolean isSupermajorityAlone(PublicKey validator) {
+        return voters().isSupermajority(List.of(validator));
+    }
+
     /**
      * The validators that may make the next block, weighted by stake. Rationale: an absent validator loses voting
      * weight, but not its turns.

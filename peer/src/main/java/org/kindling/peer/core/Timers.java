@@ -1,0 +1,141 @@
+package org.kindling.peer.core;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.core.discovery.source.LedgerRecords;
+import org.kindling.peer.core.session.ExpiredLink;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.ledger.Height;
+
+/** The timed components of one peer, in the order in which they run after every event. */
+final class Timers {
+    /** Wake-up interval after shutdown, when nothing is due any more. */
+    private static final long ASLEEP_MILLIS = 3_600_000;
+
+    private final PeerComponents peer;
+    private final Handlers handlers;
+    private final List<Timer> timers;
+
+    /**
+     * @param wake does what is due at the given time
+     * @param deadline from the present time to the latest time of the next call
+     */
+    private record Timer(LongConsumer wake, LongUnaryOperator deadline) {
+        static Timer of(LongConsumer wake, LongSupplier deadline) {
+            return new Timer(wake, now -> deadline.getAsLong());
+        }
+
+        /** For work that can wait for the next step. */
+        static Timer withoutDeadline(LongConsumer wake) {
+            return new Timer(wake, now -> Long.MAX_VALUE);
+        }
+
+        Timer onlyWhile(BooleanSupplier isActive) {
+            return new Timer(
+                    now -> {
+                        if (isActive.getAsBoolean()) {
+                            wake.accept(now);
+                        }
+                    },
+                    now -> isActive.getAsBoolean() ? deadline.applyAsLong(now) : Long.MAX_VALUE);
+        }
+    }
+
+    Timers(PeerComponents peer, Handlers handlers) {
+        this.peer = peer;
+        this.handlers = handlers;
+        BooleanSupplier isWritable = () -> !peer.storage.isBroken();
+        BooleanSupplier hasRecord = peer.ownRecord::isIssued;
+        this.timers = List.of(
+                Timer.of(peer.storage::wake, peer.storage::nextDeadline),
+                Timer.of(now -> peer.ownRecord.wake(now, peer.out), peer.ownRecord::nextDeadline)
+                        .onlyWhile(isWritable),
+                Timer.of(handlers.links::wake, peer.sessions::nextDeadline),
+                Timer.of(this::discover, peer.discovery::nextDeadline).onlyWhile(hasRecord),
+                Timer.of(this::standIn, peer.discovery.standIn()::nextDeadline).onlyWhile(hasRecord),
+                Timer.withoutDeadline(now -> updateOwnRecord()),
+                Timer.withoutDeadline(now -> peer.clock.wake(now, peer.out)),
+                Timer.of(this::gossip, peer.gossip::nextDeadlineMillis),
+                Timer.of(handlers.ownTransactions::wake, handlers.ownTransactions::nextDeadlineMillis),
+                Timer.of(handlers.members::wake, handlers.members::nextDeadline),
+                Timer.withoutDeadline(handlers.carriers::wake),
+                Timer.withoutDeadline(this::followFinality),
+                Timer.withoutDeadline(now -> peer.exits.wake()),
+                Timer.withoutDeadline(handlers.maintenance::tidy),
+                Timer.of(this::expireCompactBlocks, peer.compactBlocks::nextDeadlineMillis),
+                new Timer(now -> peer.sync.wake(now, peer.out), peer.sync::nextDeadlineMillis),
+                Timer.withoutDeadline(now -> handlers.maintenance.writeDue()),
+                Timer.withoutDeadline(handlers.blocks::requestMissing).onlyWhile(isWritable),
+                Timer.withoutDeadline(handlers.damagedBlocks::request).onlyWhile(isWritable),
+                Timer.of(handlers.production::wake, handlers.production::nextDeadline));
+    }
+
+    /** Runs every component whose deadline has passed. */
+    void wake(long nowMillis) {
+        if (!handlers.links.isLeaving()) {
+            for (Timer timer : timers) {
+                timer.wake().accept(nowMillis);
+            }
+        }
+    }
+
+    long nextDeadlineMillis(long nowMillis) {
+        if (handlers.links.isLeaving()) {
+            return nowMillis + ASLEEP_MILLIS;
+        }
+        long next = Long.MAX_VALUE;
+        for (Timer timer : timers) {
+            next = Math.min(next, timer.deadline().applyAsLong(nowMillis));
+        }
+        return next;
+    }
+
+    private void discover(long nowMillis) {
+        for (ExpiredLink spare : peer.discovery.wake(nowMillis, peer.discoveryContext(), peer.out)) {
+            handlers.links.close(spare.link(), spare.reason(), nowMillis);
+        }
+        handlers.records.check(
+                Optional.empty(),
+                LedgerRecords.SOURCE,
+                peer.discovery.ledgerRecords().take(),
+                nowMillis);
+    }
+
+    private void standIn(long nowMillis) {
+        PeerRecord own = peer.ownRecord.current();
+        Height tip = peer.chain.tip().height();
+        peer.discovery.standIn().wake(nowMillis, own, peer.localAddress, tip, peer.chain::headerAt, peer.out);
+    }
+
+    private void updateOwnRecord() {
+        if (peer.ownRecord.takeAddressNews()) {
+            handlers.discoveryRequests.announceOwnRecord();
+        }
+        peer.ownRecord.offer(peer.roles());
+    }
+
+    private void gossip(long nowMillis) {
+        for (LinkId late : peer.gossip.wake(nowMillis, peer.out)) {
+            handlers.links.penalise(late, Fault.BROKEN_PROMISE, nowMillis);
+        }
+        peer.gossip.confirm(peer.chain.headHeader(), nowMillis, peer.out);
+    }
+
+    private void followFinality(long nowMillis) {
+        if (peer.finality.wake(nowMillis, !peer.storage.isBroken(), peer.out)) {
+            handlers.certificates.announce();
+        }
+    }
+
+    private void expireCompactBlocks(long nowMillis) {
+        for (LinkId late : peer.compactBlocks.takeExpired(nowMillis)) {
+            handlers.links.penalise(late, Fault.BROKEN_PROMISE, nowMillis);
+        }
+    }
+}

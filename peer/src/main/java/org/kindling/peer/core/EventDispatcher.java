@@ -11,6 +11,7 @@ import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.core.chain.BlockOutcome;
 import org.kindling.peer.core.consensus.pow.Miner;
 import org.kindling.peer.core.consensus.pow.MiningOutcome;
+import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.validation.CheckAnswer.AnswerChecked;
 import org.kindling.peer.core.validation.CheckReceipt.ReceiptChecked;
 import org.kindling.peer.core.validation.CheckRecords.RecordsChecked;
@@ -268,7 +269,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
             components.storage.postpone(write.block(), write);
         }
 
-        /** {@link StorageRecovery#failed} has scheduled the next attempt. */
+        /** {@code StorageRecovery.failed} has scheduled the next attempt. */
         @Override
         public void tryDiskAgain(PendingOperation.TryDiskAgain write) {}
 

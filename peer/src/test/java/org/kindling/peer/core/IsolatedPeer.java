@@ -29,7 +29,7 @@ import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
 /** A complete peer whose actions are performed at once, unless a test holds them back. */
-final class IsolatedPeer {
+public final class IsolatedPeer {
     static final long BIRTH = BlockFixture.GENESIS_MILLIS + 3_600_000;
 
     private final Peer peer = new Peer(setup(), RecoveredState.nothing(), Instant.ofEpochMilli(BIRTH));
@@ -49,21 +49,21 @@ final class IsolatedPeer {
                 });
     }
 
-    PeerView view() {
+    public PeerView view() {
         return peer.view();
     }
 
     /** From now on the disk accepts writes and never confirms them. */
-    void hangDisk() {
+    public void hangDisk() {
         isDiskStuck = true;
     }
 
-    void pass(long millis) {
+    public void pass(long millis) {
         now += millis;
     }
 
     /** Runs one step, and all steps that follow from it. */
-    void step(Event event) {
+    public void step(Event event) {
         Step step = peer.step(Instant.ofEpochMilli(now), event);
         step.actions().forEach(this::note);
         while (!open.isEmpty()) {
@@ -94,7 +94,7 @@ final class IsolatedPeer {
     }
 
     /** Opens an established link; the remote end claims only genesis. */
-    LinkId linked(int number) {
+    public LinkId linked(int number) {
         LinkId link = new LinkId(Direction.INBOUND, number);
         KeyPair key = BlockFixture.key("neighbour " + number);
         Endpoint home = new Endpoint("10.0.1." + number, 7000);
@@ -110,11 +110,11 @@ final class IsolatedPeer {
         return link;
     }
 
-    void hear(LinkId link, Message message) {
+    public void hear(LinkId link, Message message) {
         step(new Event.Heard(link, message, 300));
     }
 
-    List<Message> sent() {
+    public List<Message> sent() {
         return sent;
     }
 
@@ -122,12 +122,12 @@ final class IsolatedPeer {
         return facts;
     }
 
-    List<StoredEntry> entries() {
+    public List<StoredEntry> entries() {
         return entries;
     }
 
     /** Mining is the only computation that is not urgent. */
-    long slicesSearched() {
+    public long slicesSearched() {
         return works.stream().filter(work -> !work.isUrgent()).count();
     }
 }

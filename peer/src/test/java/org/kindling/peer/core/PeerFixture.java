@@ -38,32 +38,33 @@ import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
 /** A peer whose clock, disk, workers and links are controlled by the test. */
-final class PeerFixture {
-    static final Limits LIMITS = Limits.standard();
+public final class PeerFixture {
+    public static final Limits LIMITS = Limits.standard();
     private static final long START = BlockFixture.GENESIS_MILLIS + 3_600_000;
     private static final int FRAME_BYTES = 300;
 
-    final List<Action> actions = new ArrayList<>();
-    final Peer peer;
+    public final List<Action> actions = new ArrayList<>();
+    public final Peer peer;
     /** All persisted entries. */
-    final List<StoredEntry> written = new ArrayList<>();
+    public final List<StoredEntry> written = new ArrayList<>();
 
     private final NetworkSpec spec;
     /** Host of the remote peer with this number. */
-    LongFunction<String> hosts = number -> "10.0.1." + number;
+    public LongFunction<String> hosts = number -> "10.0.1." + number;
 
     /** The host of this peer as observed by all remote peers. */
-    String seenHost = "10.0.0.1";
+    public String seenHost = "10.0.0.1";
 
     /** Offset of the clocks of all remote peers. */
-    long theirsAheadMillis;
+    public long theirsAheadMillis;
 
     /** Of this peer alone, so that a test can count its checks. */
-    final SignatureRule rule = SignatureRule.using(SignatureRule.available().get(0));
+    public final SignatureRule rule =
+            SignatureRule.using(SignatureRule.available().get(0));
 
-    long now;
+    public long now;
 
-    PeerFixture() {
+    public PeerFixture() {
         this(List.of(new Endpoint("10.0.0.1", 7000)));
     }
 
@@ -71,17 +72,17 @@ final class PeerFixture {
         this(reachableAt, List.of());
     }
 
-    PeerFixture(List<Endpoint> reachableAt, List<String> trackers) {
+    public PeerFixture(List<Endpoint> reachableAt, List<String> trackers) {
         this(BlockFixture.SPEC, START, reachableAt, trackers, RecoveredState.nothing(), id -> Optional.empty());
     }
 
     /** A first run in this network. */
-    PeerFixture(NetworkSpec spec) {
+    public PeerFixture(NetworkSpec spec) {
         this(spec, RecoveredState.nothing(), id -> Optional.empty());
     }
 
     /** A first run in this network, which was created ten seconds ago. */
-    static PeerFixture inNewNetwork(NetworkSpec spec) {
+    public static PeerFixture inNewNetwork(NetworkSpec spec) {
         return new PeerFixture(
                 spec,
                 BlockFixture.GENESIS_MILLIS + 10_000,
@@ -91,7 +92,7 @@ final class PeerFixture {
                 id -> Optional.empty());
     }
 
-    PeerFixture(NetworkSpec spec, RecoveredState recoveredState, Archive archive) {
+    public PeerFixture(NetworkSpec spec, RecoveredState recoveredState, Archive archive) {
         this(spec, START, List.of(new Endpoint("10.0.0.1", 7000)), List.of(), recoveredState, archive);
     }
 
@@ -117,7 +118,7 @@ final class PeerFixture {
     }
 
     /** The peer after a restart, with the entries from its disk. */
-    PeerFixture restarted(long laterMillis) {
+    public PeerFixture restarted(long laterMillis) {
         Map<Hash, Block> blocks = new LinkedHashMap<>();
         Optional<LastFinal> last = Optional.empty();
         LastSigned signed = LastSigned.NOTHING;
@@ -152,20 +153,20 @@ final class PeerFixture {
         return next;
     }
 
-    static LinkId inbound(int number) {
+    public static LinkId inbound(int number) {
         return new LinkId(Direction.INBOUND, number);
     }
 
-    static KeyPair owner(LinkId link) {
+    public static KeyPair owner(LinkId link) {
         return BlockFixture.key("owner of " + link);
     }
 
-    void step(Event event) {
+    public void step(Event event) {
         actions.addAll(peer.step(Instant.ofEpochMilli(now), event).actions());
     }
 
     /** Runs the first step and completes its disk writes. */
-    PeerFixture started() {
+    public PeerFixture started() {
         step(new Event.Woke());
         serve();
         actions.clear();
@@ -173,7 +174,7 @@ final class PeerFixture {
     }
 
     /** Completes all pending disk writes and computations, in order. */
-    void serve() {
+    public void serve() {
         boolean isBusy = true;
         while (isBusy) {
             boolean isWritten = persistAll();
@@ -181,12 +182,12 @@ final class PeerFixture {
         }
     }
 
-    boolean persistAll() {
+    public boolean persistAll() {
         return persist(action -> true);
     }
 
     /** Completes only the selected writes. */
-    boolean persist(Predicate<Action.Persist> chosen) {
+    public boolean persist(Predicate<Action.Persist> chosen) {
         List<Action.Persist> open = take(Action.Persist.class, chosen);
         open.forEach(persist -> {
             written.addAll(persist.entries());
@@ -195,12 +196,12 @@ final class PeerFixture {
         return !open.isEmpty();
     }
 
-    boolean computeAll() {
+    public boolean computeAll() {
         return compute(action -> true);
     }
 
     /** Completes only the selected computations. */
-    boolean compute(Predicate<Action.Compute> chosen) {
+    public boolean compute(Predicate<Action.Compute> chosen) {
         List<Action.Compute> open = take(Action.Compute.class, chosen);
         open.forEach(compute ->
                 step(new Event.Computed(compute.token(), compute.computation().run(rule))));
@@ -217,16 +218,16 @@ final class PeerFixture {
         return open;
     }
 
-    void connect(LinkId link) {
+    public void connect(LinkId link) {
         step(new Event.Connected(link, owner(link).publicKey(), home(link), now));
     }
 
     /** Opens an established inbound link. */
-    LinkId linked(int number) {
+    public LinkId linked(int number) {
         return linked(inbound(number));
     }
 
-    LinkId linked(LinkId link) {
+    public LinkId linked(LinkId link) {
         connect(link);
         hear(link, hello(link));
         serve();
@@ -234,7 +235,7 @@ final class PeerFixture {
         return link;
     }
 
-    void hear(LinkId link, Message message) {
+    public void hear(LinkId link, Message message) {
         hear(link, message, FRAME_BYTES);
     }
 
@@ -242,16 +243,16 @@ final class PeerFixture {
         step(new Event.Heard(link, message, sizeBytes));
     }
 
-    void pass(long millis) {
+    public void pass(long millis) {
         now += millis;
         step(new Event.Woke());
     }
 
-    Message.Hello hello(LinkId link) {
+    public Message.Hello hello(LinkId link) {
         return hello(link, new ChainTip(Height.GENESIS, peer.view().head().block(), BigInteger.ZERO));
     }
 
-    Message.Hello hello(LinkId link, ChainTip tip) {
+    public Message.Hello hello(LinkId link, ChainTip tip) {
         return new Message.Hello(
                 Message.Hello.VERSION,
                 spec.id(),
@@ -262,7 +263,7 @@ final class PeerFixture {
                 seenHost);
     }
 
-    PeerRecord record(KeyPair key, Endpoint home) {
+    public PeerRecord record(KeyPair key, Endpoint home) {
         return new PeerRecord.Content(
                         spec.id(), key.publicKey(), 1, List.of(home), List.of(Role.FULL), 0, now + 600_000)
                 .sign(key);
@@ -272,7 +273,7 @@ final class PeerFixture {
         return new Endpoint(hosts.apply(link.number()), 7000);
     }
 
-    List<Message> sent(LinkId to) {
+    public List<Message> sent(LinkId to) {
         return actions.stream()
                 .filter(action ->
                         action instanceof Action.Send send && send.link().equals(to))
@@ -280,18 +281,18 @@ final class PeerFixture {
                 .toList();
     }
 
-    <M extends Message> List<M> sent(LinkId to, Class<M> kind) {
+    public <M extends Message> List<M> sent(LinkId to, Class<M> kind) {
         return sent(to).stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    List<Fact> facts() {
+    public List<Fact> facts() {
         return actions.stream()
                 .filter(Action.Report.class::isInstance)
                 .map(action -> ((Action.Report) action).fact())
                 .toList();
     }
 
-    int links() {
+    public int links() {
         return peer.view().links().size();
     }
 }

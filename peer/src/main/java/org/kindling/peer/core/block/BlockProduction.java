@@ -1,0 +1,65 @@
+package org.kindling.peer.core.block;
+
+import org.kindling.peer.boundary.ConsensusKind;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.core.consensus.Producer;
+import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.session.ClockWatch;
+import org.kindling.peer.core.sync.Sync;
+import org.kindling.peer.core.voting.OwnVotes;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/** Makes the blocks and votes of this peer while it is fit to. */
+public final class BlockProduction {
+    private final NetworkSpec spec;
+    private final Producer producer;
+    private final BlockImporter importer;
+    private final OwnVotes ownVotes;
+    private final Sync sync;
+    private final ClockWatch clock;
+    private final StorageRecovery storage;
+    private final Outbox out;
+
+    public BlockProduction(
+            NetworkSpec spec,
+            Producer producer,
+            BlockImporter importer,
+            OwnVotes ownVotes,
+            Sync sync,
+            ClockWatch clock,
+            StorageRecovery storage,
+            Outbox out) {
+        this.spec = spec;
+        this.producer = producer;
+        this.importer = importer;
+        this.ownVotes = ownVotes;
+        this.sync = sync;
+        this.clock = clock;
+        this.storage = storage;
+        this.out = out;
+    }
+
+    /**
+     * Starts or pauses block production, and produces what is due.
+     *
+     * <p>Rationale: production pauses while syncing, because a block on an old parent is useless, and while an own
+     * block is imported, because two blocks of one producer at one height would split the network. Otherwise it
+     * continues on the applied head, whatever the known headers are (as in Bitcoin Core). A validator that does not
+     * know yet what its key has signed would create a second history.
+     */
+    public void wake(long nowMillis) {
+        boolean isFit = !sync.isCatchingUp(nowMillis) && !storage.isBroken() && !clock.isOff();
+        boolean isHistoryMissing = ConsensusKind.of(spec) == ConsensusKind.STAKE && ownVotes.isHistoryMissing();
+        if (isFit && !isHistoryMissing && !importer.isImportingOwn()) {
+            producer.resume();
+        } else {
+            producer.pause();
+        }
+        producer.wake(nowMillis, out).ifPresent(importer::produced);
+        ownVotes.wake(nowMillis, isFit);
+    }
+
+    public long nextDeadline() {
+        return Math.min(ownVotes.nextDeadline(), producer.nextDeadline());
+    }
+}

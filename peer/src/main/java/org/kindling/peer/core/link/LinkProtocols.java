@@ -1,0 +1,68 @@
+package org.kindling.peer.core.link;
+
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
+import org.kindling.peer.core.gossip.CompactBlocks;
+import org.kindling.peer.core.gossip.Gossip;
+import org.kindling.peer.core.membership.CarrierHandler;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.sync.Sync;
+import org.kindling.peer.core.voting.Finality;
+
+/** Starts and stops the protocols that run on an established link. */
+public final class LinkProtocols {
+    private final LocalAddress localAddress;
+    private final CarrierHandler carriers;
+    private final Gossip gossip;
+    private final Mempool mempool;
+    private final CompactBlocks compactBlocks;
+    private final Finality finality;
+    private final Sync sync;
+    private final Outbox out;
+
+    public LinkProtocols(
+            LocalAddress localAddress,
+            CarrierHandler carriers,
+            Gossip gossip,
+            Mempool mempool,
+            CompactBlocks compactBlocks,
+            Finality finality,
+            Sync sync,
+            Outbox out) {
+        this.localAddress = localAddress;
+        this.carriers = carriers;
+        this.gossip = gossip;
+        this.mempool = mempool;
+        this.compactBlocks = compactBlocks;
+        this.finality = finality;
+        this.sync = sync;
+        this.out = out;
+    }
+
+    /** @param isProven false for a link that may only be asked for blocks */
+    void start(Session session, boolean isProven, long nowMillis) {
+        LinkId link = session.link();
+        if (isProven) {
+            localAddress.settled(session);
+            carriers.settled(link);
+            gossip.settled(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
+            finality.sendState(link, nowMillis, out);
+        }
+        sync.settled(link, session.tip(), nowMillis, out);
+    }
+
+    /** Forgets a link, established or not. */
+    void stop(LinkId link) {
+        carriers.lost(link);
+        gossip.lost(link);
+        compactBlocks.lost(link);
+        sync.lost(link);
+    }
+
+    /** Forgets what the remote end of a closed session has observed. */
+    void closed(Session session) {
+        localAddress.lost(session);
+    }
+}

@@ -1,0 +1,178 @@
+package org.kindling.peer.core.membership;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.Forecast;
+import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Electorate;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
+
+/** Predicts what decisions about members would do, from the ledger, the waiting decisions and the peers that run. */
+public final class MemberForecasts {
+    private final NetworkSpec spec;
+    private final MemberLedger ledger;
+    private final MemberHandler members;
+    private final MemberPresence presences;
+    private final CarrierHandler carriers;
+    private final Chain chain;
+    private final Mempool mempool;
+
+    public MemberForecasts(
+            NetworkSpec spec,
+            MemberLedger ledger,
+            MemberHandler members,
+            MemberPresence presences,
+            CarrierHandler carriers,
+            Chain chain,
+            Mempool mempool) {
+        this.spec = spec;
+        this.ledger = ledger;
+        this.members = members;
+        this.presences = presences;
+        this.carriers = carriers;
+        this.chain = chain;
+        this.mempool = mempool;
+    }
+
+    /** A validator runs if it votes. One that cannot have voted yet runs if its peer is ready to. */
+    private boolean runs(PublicKey validator, long nowMillis) {
+        Presence presence = presences.of(validator, nowMillis);
+        boolean isNew = !chain.votesInBlocks().voters().before().contains(validator);
+        return presence.isVoting() || isNew && unfitness(presence).isEmpty();
+    }
+
+    private static Optional<Forecast.Objection> unfitness(Presence candidate) {
+        if (candidate.carries().isPresent() && candidate.carrier().isEmpty()) {
+            return Optional.of(Forecast.Objection.CARRIES_ANOTHER_KEY);
+        }
+        return switch (candidate.contact()) {
+            case NOT_LINKED -> Optional.of(Forecast.Objection.NOT_LINKED);
+            case SYNCING -> Optional.of(Forecast.Objection.NOT_SYNCED);
+            case SYNCED -> Optional.empty();
+        };
+    }
+
+    public Forecast forecast(PublicKey key, Optional<MemberRole> role, long nowMillis) {
+        Roles roles = new Roles();
+        Members.Status before = roles.status(key);
+        boolean isWaiting = roles.changed.containsKey(key) && before.role().equals(role);
+        boolean wasValidator = roles.validators.contains(key);
+        roles.set(key, role, before.sequence() + 1);
+
+        Electorate electorate = chain.votesInBlocks().voters();
+        List<PublicKey> absent = Stream.concat(electorate.keys().stream(), roles.validators.stream())
+                .distinct()
+                .filter(validator -> !runs(validator, nowMillis))
+                .toList();
+        List<PublicKey> running = electorate.keys().stream()
+                .filter(validator -> !absent.contains(validator))
+                .toList();
+        boolean changesValidators = wasValidator != roles.validators.contains(key);
+        Optional<Forecast.Objection> objection = isWaiting
+                ? Optional.of(Forecast.Objection.ALREADY_WAITING)
+                : ledgerObjection(key, before, role, roles)
+                        .or(() -> changesValidators
+                                ? validatorObjection(key, roles.validators, absent, nowMillis)
+                                : Optional.empty())
+                        .or(() -> carrierObjection(key, role, roles));
+        return new Forecast(
+                before.role(),
+                before.sequence(),
+                changesValidators,
+                List.copyOf(roles.validators),
+                absent,
+                !electorate.isSupermajority(running),
+                objection);
+    }
+
+    private Optional<Forecast.Objection> ledgerObjection(
+            PublicKey key, Members.Status before, Optional<MemberRole> role, Roles after) {
+        if (ledger.isBehind() || members.isCutOff()) {
+            return Optional.of(Forecast.Objection.LEDGER_BEHIND);
+        }
+        if (before.isKnown() && before.role().equals(role)) {
+            return Optional.of(role.isEmpty() ? Forecast.Objection.ALREADY_REMOVED : Forecast.Objection.SAME_ROLE);
+        }
+        if (!before.isKnown() && role.isEmpty() && Members.uses(ledger::account, key) == 0) {
+            return Optional.of(Forecast.Objection.UNKNOWN_KEY);
+        }
+        boolean isTooFew =
+                before.is(MemberRole.ADMIN) && after.admins < spec.membership().adminsNeeded();
+        return isTooFew ? Optional.of(Forecast.Objection.ADMINS_TOO_FEW) : Optional.empty();
+    }
+
+    /** To appoint a validator that runs, or to remove one that does not, never lowers the share of those that run. */
+    private Optional<Forecast.Objection> validatorObjection(
+            PublicKey key, Set<PublicKey> after, List<PublicKey> absent, long nowMillis) {
+        if (after.contains(key)) {
+            return unfitness(presences.of(key, nowMillis));
+        }
+        if (after.isEmpty()) {
+            return Optional.of(Forecast.Objection.LAST_VALIDATOR);
+        }
+        long running =
+                after.stream().filter(validator -> !absent.contains(validator)).count();
+        boolean isTooFew = running < Forecast.needed(after.size());
+        return isTooFew && (!absent.contains(key) || running == 0)
+                ? Optional.of(Forecast.Objection.TOO_FEW_RUNNING)
+                : Optional.empty();
+    }
+
+    private Optional<Forecast.Objection> carrierObjection(PublicKey key, Optional<MemberRole> role, Roles after) {
+        return carriers.find(known -> known.node().equals(key) && after.validators.contains(known.validator()))
+                .filter(carrier -> role.isEmpty() && spec.membership().isPrivate())
+                .map(carrier -> Forecast.Objection.CARRIES_VALIDATOR);
+    }
+
+    /** The roles as they are once the waiting joins and decisions are in blocks. */
+    private final class Roles {
+        private final Map<PublicKey, Members.Status> changed = new LinkedHashMap<>();
+        private final Set<PublicKey> validators =
+                new TreeSet<>(chain.votesInBlocks().successors());
+        private long admins = Members.admins(ledger::account);
+
+        Roles() {
+            for (Transaction waiting : mempool.list(mempool.size())) {
+                PublicKey sender = waiting.body().sender();
+                if (waiting.body().payload() instanceof Payload.Join join
+                        && !status(sender).isKnown()) {
+                    set(sender, Optional.of(join.credential().grant().content().role()), 0);
+                }
+            }
+            for (Transaction waiting : mempool.decisions(chain.state(), ledger.nextHeight())) {
+                if (waiting.body().payload() instanceof Payload.ChangeMember change) {
+                    MemberChange.Content decision = change.change().content();
+                    set(decision.member(), decision.role(), decision.sequence() + 1);
+                }
+            }
+        }
+
+        Members.Status status(PublicKey key) {
+            return changed.getOrDefault(key, ledger.status(key));
+        }
+
+        void set(PublicKey key, Optional<MemberRole> role, long sequence) {
+            Members.Status after = new Members.Status(role, sequence);
+            admins += (after.is(MemberRole.ADMIN) ? 1 : 0) - (status(key).is(MemberRole.ADMIN) ? 1 : 0);
+            changed.put(key, after);
+            if (after.is(MemberRole.VALIDATOR)) {
+                validators.add(key);
+            } else {
+                validators.remove(key);
+            }
+        }
+    }
+}

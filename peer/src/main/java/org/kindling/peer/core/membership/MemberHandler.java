@@ -1,0 +1,133 @@
+package org.kindling.peer.core.membership;
+
+import java.util.Optional;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.MemberFact;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.message.Message;
+
+/** Follows and reports whether this peer is a member, and has it join while it is none. */
+public final class MemberHandler {
+    private static final long CHECK_MILLIS = 1_000;
+
+    private final MemberLedger ledger;
+    private final RefusalNotices notices;
+    private final MemberJoin join;
+    private final Appointment appointment;
+    private final Outbox out;
+    private final NetworkSpec spec;
+    private final PublicKey self;
+    private final PublicKey validator;
+    private final Optional<Credential> credential;
+    private Optional<MemberFact> reported = Optional.empty();
+    private long nextCheckMillis;
+
+    public MemberHandler(
+            PeerSetup setup,
+            MemberLedger ledger,
+            RefusalNotices notices,
+            MemberJoin join,
+            Appointment appointment,
+            Outbox out) {
+        this.ledger = ledger;
+        this.notices = notices;
+        this.join = join;
+        this.appointment = appointment;
+        this.out = out;
+        this.spec = setup.spec();
+        this.self = setup.key().publicKey();
+        this.validator = setup.validator().publicKey();
+        this.credential = setup.credential();
+        this.nextCheckMillis = spec.membership().isOn() ? 0 : Long.MAX_VALUE;
+    }
+
+    /** Notes the reason with which the remote end has closed a link. */
+    public void heardGoodbye(LinkId link, Fault reason, long nowMillis) {
+        if (notices.turnedAway(link, reason, nowMillis)) {
+            nextCheckMillis = nowMillis;
+        }
+    }
+
+    /** Notes that a link has sent this message, which may show that a refusal no longer holds. */
+    public void heard(LinkId link, Message message) {
+        notices.heard(link, message);
+    }
+
+    public void tipMoved() {
+        appointment.follow();
+    }
+
+    public long nextDeadline() {
+        return nextCheckMillis;
+    }
+
+    /** Reports changes of the own membership, and joins with the invitation if the ledger does not list this peer. */
+    public void wake(long nowMillis) {
+        if (nowMillis < nextCheckMillis) {
+            return;
+        }
+        nextCheckMillis = nowMillis + CHECK_MILLIS;
+        notices.dropOutdated();
+        appointment.follow();
+        Members.Status status = ledger.status(self);
+        Optional<Fault> refusal = refusal(status, nowMillis);
+        if (refusal.isPresent()) {
+            report(new MemberFact.NotAdmitted(refusal.get()));
+        } else if (status.role().isPresent()) {
+            report(new MemberFact.Admitted(status.role().get()));
+        } else {
+            reported = reported.filter(MemberFact.JoinPostponed.class::isInstance);
+            credential.filter(held -> ledger.joinFault(self, held).isEmpty()).ifPresent(this::useInvitation);
+        }
+    }
+
+    private Optional<Fault> refusal(Members.Status status, long nowMillis) {
+        if (notices.reason().isPresent()
+                || ledger.counts(self, spec.membership().isPrivate() ? validator : self)) {
+            return notices.reason();
+        }
+        if (status.isRemoved() || ledger.status(validator).isRemoved() && credential.isEmpty()) {
+            return Optional.of(Fault.NOT_A_MEMBER);
+        }
+        return credential.flatMap(held -> ledger.joinFault(self, held)).filter(fault -> !ledger.isOld(nowMillis));
+    }
+
+    private void useInvitation(Credential held) {
+        if (join.isPostponed(held)) {
+            report(new MemberFact.JoinPostponed(validator));
+        } else {
+            join.attempt(held);
+        }
+    }
+
+    private void report(MemberFact fact) {
+        if (!reported.equals(Optional.of(fact))) {
+            reported = Optional.of(fact);
+            out.report(fact);
+        }
+    }
+
+    /** The membership of this peer. */
+    public PeerView.Membership view() {
+        Optional<Fault> refusal = reported.flatMap(fact ->
+                fact instanceof MemberFact.NotAdmitted refused ? Optional.of(refused.fault()) : Optional.empty());
+        return new PeerView.Membership(
+                ledger.status(self).role().filter(role -> refusal.isEmpty()),
+                credential.isPresent(),
+                refusal,
+                reported.filter(MemberFact.JoinPostponed.class::isInstance).isPresent());
+    }
+
+    /** Whether members refuse this peer, so that nothing it accepts can reach the ledger. */
+    public boolean isCutOff() {
+        return spec.membership().isPrivate()
+                && reported.filter(MemberFact.NotAdmitted.class::isInstance).isPresent();
+    }
+}

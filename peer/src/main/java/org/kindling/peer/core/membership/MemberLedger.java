@@ -1,0 +1,102 @@
+package org.kindling.peer.core.membership;
+
+import java.util.Optional;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.session.ClockWatch;
+import org.kindling.peer.core.sync.Sync;
+import org.kindling.peer.core.voting.Finality;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.membership.Credential;
+
+/** What the best chain of this peer says about members. */
+public final class MemberLedger {
+    /** Without a final checkpoint for so many checkpoints the ledger may be old. */
+    private static final long OLD_CHECKPOINTS = 10;
+
+    private final NetworkSpec spec;
+    private final Chain chain;
+    private final Finality finality;
+    private final Sync sync;
+    private final ClockWatch clock;
+    private final StorageRecovery storage;
+    private final MemberTransactions rules;
+
+    public MemberLedger(
+            NetworkSpec spec, Chain chain, Finality finality, Sync sync, ClockWatch clock, StorageRecovery storage) {
+        this.spec = spec;
+        this.chain = chain;
+        this.finality = finality;
+        this.sync = sync;
+        this.clock = clock;
+        this.storage = storage;
+        this.rules = new MemberTransactions(spec);
+    }
+
+    Members.Status status(PublicKey key) {
+        return Members.status(this::account, key);
+    }
+
+    /**
+     * Whether the turns or votes of this key count, or will after the pending changes. Rationale: that outlasts its
+     * role, until the old and the new validators have made the change final together.
+     */
+    boolean isValidator(PublicKey key) {
+        BranchFinality head = chain.votesInBlocks();
+        return head.mayVote(key) || head.mayPropose(key);
+    }
+
+    /** Whether a peer with this node key that runs with this validator key has a right to links. */
+    boolean counts(PublicKey node, PublicKey validator) {
+        return status(node).role().isPresent() || isValidator(node) || isValidator(validator);
+    }
+
+    /** Why a credential does not admit this key in the next block, apart from its signatures. */
+    Optional<Fault> joinFault(PublicKey key, Credential credential) {
+        return rules.joinFault(this::account, key, credential, nextHeight());
+    }
+
+    /**
+     * Whether decisions may exist that this peer lacks: at a new or returning peer, and in an outage. Rationale: new
+     * blocks prove nothing, because a validator makes them alone, too.
+     */
+    boolean isOld(long nowMillis) {
+        long ageSlots = spec.slotAt(nowMillis).value() - lastFinalSlot().value();
+        return ageSlots > OLD_CHECKPOINTS * spec.voting().checkpointSlots();
+    }
+
+    /** Whether a link has blocks that this peer lacks, apart from the next one. */
+    boolean isBehind() {
+        return sync.isAwaitingHeaders() || chain.bestHeader().height().isAbove(nextHeight());
+    }
+
+    /** Whether this peer could vote now, as far as its chain, clock and disk are concerned. */
+    boolean isSynced() {
+        return chain.height().isAbove(Height.GENESIS) && !isBehind() && !clock.isOff() && !storage.isBroken();
+    }
+
+    Account account(Address address) {
+        return chain.state().account(address);
+    }
+
+    Height nextHeight() {
+        return chain.height().next();
+    }
+
+    Slot lastFinalSlot() {
+        return finality.lastFinal().slot();
+    }
+
+    boolean isSupermajorityAlone(PublicKey validator) {
+        return chain.votesInBlocks().isSupermajorityAlone(validator);
+    }
+}

@@ -1,0 +1,105 @@
+package org.kindling.peer.core.transaction;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.gossip.Gossip;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.core.operation.PendingOperation;
+import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.Transaction;
+
+/** Follows own transactions until they are settled or dropped, and announces the waiting ones again. */
+public final class OwnTransactionTracker {
+    private static final long REMIND_MILLIS = 10_000;
+    /** Least time between two writes of the list of dropped transactions. */
+    private static final long SAVE_DROPPED_MILLIS = 1_000;
+
+    private final OwnTransactions own;
+    private final Settlement settlement;
+    private final Chain chain;
+    private final Mempool mempool;
+    private final Gossip gossip;
+    private final StorageRecovery storage;
+    private final PendingOperations operations;
+    private final Outbox out;
+
+    private @Nullable Checkpoint lastFinal;
+    private long nextSaveMillis;
+
+    private long nextReminderMillis;
+
+    public OwnTransactionTracker(
+            OwnTransactions own,
+            Settlement settlement,
+            Chain chain,
+            Mempool mempool,
+            Gossip gossip,
+            StorageRecovery storage,
+            PendingOperations operations,
+            Outbox out,
+            long nowMillis) {
+        this.own = own;
+        this.settlement = settlement;
+        this.chain = chain;
+        this.mempool = mempool;
+        this.gossip = gossip;
+        this.storage = storage;
+        this.operations = operations;
+        this.out = out;
+        this.nextReminderMillis = nowMillis + REMIND_MILLIS;
+    }
+
+    /** Also called after every step, when the mempool and the chain agree again. */
+    public void wake(long nowMillis) {
+
+        boolean isReminderDue = nowMillis >= nextReminderMillis;
+        boolean isChanged = own.isSearching() || own.isReviewDue() || isReminderDue;
+        if (storage.isBroken()) {
+
+            own.saveFailed();
+        }
+        if (own.isSearching()) {
+            own.search(chain);
+        }
+        if (own.isReviewDue() || isReminderDue) {
+            gossip.announceAgain(own.review(chain, mempool, nowMillis, out), out);
+        }
+        for (Transaction removed : mempool.takeRemoved()) {
+            own.removed(removed, chain, mempool, nowMillis, out);
+            if (!mempool.contains(removed.id())) {
+                gossip.forgetRemoved(removed.id());
+            }
+        }
+        Checkpoint checkpoint = settlement.lastFinal();
+        if (isChanged || !checkpoint.equals(lastFinal)) {
+            lastFinal = checkpoint;
+            own.settle(settlement.height(), settlement.forgottenHeight(), out);
+        }
+        if (isSaveDue() && nowMillis >= nextSaveMillis) {
+            nextSaveMillis = nowMillis + SAVE_DROPPED_MILLIS;
+            operations.expect(
+                    out.persist(List.of(new StoredEntry.Dropped(own.saveDropped()))),
+                    new PendingOperation.Housekeeping());
+        }
+        if (isReminderDue) {
+            nextReminderMillis = nowMillis + REMIND_MILLIS;
+            gossip.announceAgain(own.nextToAnnounce(Gossip.ANNOUNCED_MAX, mempool), out);
+        }
+    }
+
+    private boolean isSaveDue() {
+        return own.isDroppedUnsaved() && !storage.isBroken();
+    }
+
+    public long nextDeadlineMillis() {
+        if (own.isSearching() || own.isReviewDue()) {
+            return 0;
+        }
+        return isSaveDue() ? Math.min(nextSaveMillis, nextReminderMillis) : nextReminderMillis;
+    }
+}

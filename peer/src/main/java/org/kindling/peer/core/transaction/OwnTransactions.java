@@ -1,0 +1,462 @@
+package org.kindling.peer.core.transaction;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.kindling.peer.boundary.Delay;
+import org.kindling.peer.boundary.DropReason;
+import org.kindling.peer.boundary.DroppedTransaction;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.core.mempool.Origin;
+import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.message.Message;
+
+/**
+ * Follows each transaction that was acknowledged here until a final block includes it, or it is dropped with a reason.
+ *
+ * <p>What the mempool has no room for, or what is void on the best chain, is held here and offered to the mempool after
+ * every block. A transaction is dropped when the block after which it is void is final, or when its sender replaces it.
+ * Rationale: a user who reads "dropped" pays again.
+ */
+public final class OwnTransactions {
+    /** Upper bounds for transactions that are neither final nor dropped; beyond them submissions are refused. */
+    private static final int UNSETTLED_MAX = 300_000;
+
+    private static final long UNSETTLED_BYTES_MAX = 128L << 20;
+
+    /** What may end an outage of finality exceeds these bounds by up to this part. */
+    private static final int RESERVED_SHARE = 8;
+
+    /** Upper bound for remembered dropped transactions; the oldest are removed first. */
+    private static final int DROPPED_MAX = 4_096;
+
+    /**
+     * How long a fault that other transactions can cure must last before it counts. Rationale: after a reorganisation
+     * the income or the admission of a sender may be on its way into a block again.
+     */
+    private static final long CURE_MILLIS = 20_000;
+
+    private static final int FILTER_BITS = 1 << 14;
+
+    /** Faults of the mempool of this peer, not of the transaction. */
+    private static final Set<Fault> NO_ROOM = EnumSet.of(
+            Fault.TOO_MANY_PENDING,
+            Fault.NONCE_TOO_FAR,
+            Fault.NONCE_GAP,
+            Fault.MEMPOOL_FULL,
+            Fault.CONFLICTING_TRANSACTION,
+            Fault.REPLACED_TOO_OFTEN,
+            Fault.TRANSACTION_EXPIRES_TOO_LATE);
+
+    /** Faults that no later block cures. */
+    private static final Set<Fault> INCURABLE = EnumSet.of(
+            Fault.NONCE_USED,
+            Fault.TRANSACTION_EXPIRED,
+            Fault.ALREADY_A_MEMBER,
+            Fault.INVITATION_USED_UP,
+            Fault.INVITATION_EXPIRED,
+            Fault.INVITATION_WITHDRAWN);
+
+    private static final long NOT_VOID = Long.MAX_VALUE;
+
+    /** Whether the list on disk may name a transaction that is submitted again. */
+    private boolean isSaveOwed;
+
+    /** In no block of the best chain. */
+    private final Map<Hash, Transaction> waiting = new LinkedHashMap<>();
+    /** Those of them that are not in the mempool. */
+    private final Map<Hash, Hold> held = new LinkedHashMap<>();
+    /** Those of them that were in an abandoned block, with its height. */
+    private final Map<Hash, Height> reverted = new LinkedHashMap<>();
+
+    private final List<Transaction> revertedUnreported = new ArrayList<>();
+    private final IncludedTransactions included = new IncludedTransactions();
+    private final NonceSearch search = new NonceSearch();
+    private final Map<Hash, DropReason> dropped = new BoundedMap<>(DROPPED_MAX);
+    private long waitingBytes;
+    private boolean isReviewDue;
+    private boolean isDroppedUnsaved;
+
+    /**
+     * Why a transaction is not in the mempool.
+     *
+     * @param sinceMillis when this fault was first seen
+     * @param voidHeight the block of the best chain whose finality makes the fault final, or {@link #NOT_VOID}
+     * @param isIncurable whether only a reorganisation can change the fault
+     */
+    private record Hold(Transaction transaction, Fault fault, long sinceMillis, long voidHeight, boolean isIncurable) {}
+
+    // ------------------------------------------------------------------ additions
+
+    /**
+     * Whether one more transaction can be followed.
+     *
+     * @param isVoting whether blocks become final; else included transactions leave the disk at a fixed depth
+     * @param mayEndOutage whether it may be needed for blocks to become final again
+     */
+    boolean hasRoom(boolean isVoting, boolean mayEndOutage) {
+        int count = waiting.size() + (isVoting ? included.count() : 0);
+        long bytes = waitingBytes + (isVoting ? included.bytes() : 0);
+        return count < UNSETTLED_MAX + (mayEndOutage ? UNSETTLED_MAX / RESERVED_SHARE : 0)
+                && bytes < UNSETTLED_BYTES_MAX + (mayEndOutage ? UNSETTLED_BYTES_MAX / RESERVED_SHARE : 0);
+    }
+
+    /** Adds a transaction that the mempool has. */
+    void add(Transaction transaction) {
+        if (waiting.put(transaction.id(), transaction) == null) {
+            waitingBytes += transaction.sizeBytes();
+        }
+    }
+
+    /** Adds a transaction that the mempool does not have; a block may include it. */
+    void addOutsideMempool(Transaction transaction, Chain chain) {
+        if (isNonceUsed(transaction, chain)) {
+            search.add(transaction, chain);
+        } else {
+            add(transaction);
+            isReviewDue = true;
+        }
+    }
+
+    static boolean isNonceUsed(Transaction transaction, Chain chain) {
+        return transaction.body().nonce()
+                < chain.state().account(transaction.sender()).nonce();
+    }
+
+    private boolean remove(Hash id) {
+        Transaction transaction = waiting.remove(id);
+        if (transaction != null) {
+            waitingBytes -= transaction.sizeBytes();
+            held.remove(id);
+            reverted.remove(id);
+        }
+        return transaction != null;
+    }
+
+    // ------------------------------------------------------------------ the chain
+
+    /**
+     * Follows a change of the best chain.
+     *
+     * @return those that were waiting and that the adopted blocks include
+     */
+    List<Hash> tipMoved(List<Block> adopted, List<Block> abandoned, Chain chain) {
+        isReviewDue = true;
+        for (Block block : abandoned) {
+            for (Transaction transaction : included.abandon(block)) {
+                add(transaction);
+                reverted.put(transaction.id(), block.height());
+                decision(transaction).ifPresent(any -> revertedUnreported.add(transaction));
+            }
+        }
+        if (!abandoned.isEmpty()) {
+            long lowest = abandoned.get(0).height().value();
+            held.values().removeIf(hold -> hold.voidHeight() != NOT_VOID && hold.voidHeight() >= lowest);
+            search.cancel().forEach(transaction -> addOutsideMempool(transaction, chain));
+        }
+        return waiting.isEmpty() && dropped.isEmpty() ? List.of() : findIn(adopted);
+    }
+
+    /** Rationale for the dropped ones: a validator may include a transaction before it hears of its replacement. */
+    private List<Hash> findIn(List<Block> adopted) {
+        BitSet candidates = new BitSet(FILTER_BITS);
+        waiting.values().forEach(transaction -> candidates.set(filterBit(transaction.shortId())));
+        dropped.forEach((id, reason) -> {
+            if (!INCURABLE.contains(reason.fault())) {
+                candidates.set(filterBit(Message.CompactBlock.shortId(id)));
+            }
+        });
+        List<Hash> found = new ArrayList<>();
+        for (Block block : adopted) {
+            long[] shortIds = block.shortIds();
+            for (int i = 0; i < shortIds.length; i++) {
+                if (candidates.get(filterBit(shortIds[i]))) {
+                    Hash id = block.transactions().get(i).id();
+                    if (remove(id) || revive(id)) {
+                        included.add(block, i);
+                        found.add(id);
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Rationale: most transactions of a block were submitted elsewhere; their full ids need not be read. */
+    private static int filterBit(long shortId) {
+        return (int) shortId & (FILTER_BITS - 1);
+    }
+
+    boolean isSearching() {
+        return !search.isDone();
+    }
+
+    /** Continues the search for the transactions of an earlier run. */
+    void search(Chain chain) {
+        for (NonceSearch.Found found : search.proceed(chain)) {
+            Transaction own = found.own();
+            if (found.block().transactions().get(found.index()).id().equals(own.id())) {
+                included.add(found.block(), found.index());
+            } else {
+                add(own);
+                held.put(
+                        own.id(),
+                        new Hold(
+                                own, Fault.NONCE_USED, 0, found.block().height().value(), true));
+            }
+        }
+    }
+
+    /**
+     * Drops what is void for good.
+     *
+     * @param settled height up to which the best chain counts as final
+     * @param forgotten height up to which included transactions need not be followed
+     */
+    void settle(long settled, long forgotten, Outbox out) {
+        included.forgetUpTo(forgotten);
+        held.values().stream()
+                .filter(hold -> hold.voidHeight() <= settled)
+                .toList()
+                .forEach(hold -> drop(hold.transaction(), hold.fault(), out));
+    }
+
+    // ------------------------------------------------------------------ the mempool
+
+    boolean isReviewDue() {
+        return isReviewDue;
+    }
+
+    /**
+     * Offers all waiting transactions that it lacks to the mempool.
+     *
+     * @return those that it has taken
+     */
+    List<Hash> review(Chain chain, Mempool mempool, long nowMillis, Outbox out) {
+        isReviewDue = false;
+        for (Transaction transaction : revertedUnreported) {
+            if (reverted.containsKey(transaction.id())) {
+                reportReverted(transaction, Optional.empty(), out);
+            }
+        }
+        revertedUnreported.clear();
+        held.keySet().removeIf(mempool::contains);
+        List<Transaction> outside = waiting.values().stream()
+                .filter(transaction -> !mempool.contains(transaction.id()))
+                .sorted(Comparator.comparingLong(
+                        transaction -> transaction.body().nonce()))
+                .toList();
+        List<Hash> taken = new ArrayList<>();
+        Set<Address> crowded = new LinkedHashSet<>();
+        for (Transaction transaction : outside) {
+            Hold hold = held.get(transaction.id());
+            if (hold != null && hold.isIncurable()) {
+                continue;
+            }
+            if (crowded.contains(transaction.sender())) {
+                held.put(transaction.id(), new Hold(transaction, Fault.TOO_MANY_PENDING, nowMillis, NOT_VOID, false));
+                continue;
+            }
+            Optional<Fault> fault = offer(transaction, chain, mempool, nowMillis, out);
+            if (fault.isEmpty()) {
+                taken.add(transaction.id());
+            } else if (fault.get() == Fault.TOO_MANY_PENDING || fault.get() == Fault.NONCE_TOO_FAR) {
+                crowded.add(transaction.sender());
+            }
+        }
+        return taken;
+    }
+
+    /** Handles a transaction, own or not, that has left the mempool for no block. */
+    void removed(Transaction transaction, Chain chain, Mempool mempool, long nowMillis, Outbox out) {
+        if (waiting.containsKey(transaction.id()) && !held.containsKey(transaction.id())) {
+            offer(transaction, chain, mempool, nowMillis, out);
+        }
+    }
+
+    /** @return why the mempool does not have it afterwards */
+    private Optional<Fault> offer(Transaction transaction, Chain chain, Mempool mempool, long nowMillis, Outbox out) {
+        Verdict verdict = mempool.readmit(
+                transaction, Origin.LOCAL, chain.state(), chain.height().next());
+        Optional<Fault> fault = verdict.refusal();
+        if (fault.isEmpty()) {
+            held.remove(transaction.id());
+        } else if (fault.get() == Fault.CONFLICTING_TRANSACTION && mempool.isReplaced(transaction)) {
+            drop(transaction, fault.get(), out);
+        } else {
+            Hold hold = hold(transaction, fault.get(), chain, mempool, nowMillis);
+            Hold before = held.put(transaction.id(), hold);
+            if (hold.voidHeight() != NOT_VOID && (before == null || before.voidHeight() == NOT_VOID)) {
+                reportReverted(transaction, fault, out);
+            }
+        }
+        return fault;
+    }
+
+    private Hold hold(Transaction transaction, Fault fault, Chain chain, Mempool mempool, long nowMillis) {
+        long head = chain.height().value();
+        if (INCURABLE.contains(fault) || fault == Fault.MEMBER_CHANGED_SINCE && isOvertaken(transaction, chain)) {
+            return new Hold(transaction, fault, nowMillis, head, true);
+        }
+        Account account = chain.state().account(transaction.sender());
+        boolean followsOthers = transaction.body().nonce() > account.nonce()
+                && mempool.nextNonce(transaction.sender(), account) > account.nonce();
+        Hold before = held.get(transaction.id());
+        if (NO_ROOM.contains(fault) || followsOthers || before == null || before.fault() != fault) {
+            return new Hold(transaction, fault, nowMillis, NOT_VOID, false);
+        }
+        boolean hasLasted = chain.headHeader().timeMillis() >= before.sinceMillis() + CURE_MILLIS;
+        return hasLasted && before.voidHeight() == NOT_VOID
+                ? new Hold(transaction, fault, before.sinceMillis(), head, false)
+                : before;
+    }
+
+    /** Whether a later change of its member is in the ledger already. */
+    private static boolean isOvertaken(Transaction transaction, Chain chain) {
+        return decision(transaction)
+                .filter(content ->
+                        Members.status(chain.state()::account, content.member()).sequence() > content.sequence())
+                .isPresent();
+    }
+
+    private static Optional<MemberChange.Content> decision(Transaction transaction) {
+        return transaction.body().payload() instanceof Payload.ChangeMember change
+                ? Optional.of(change.change().content())
+                : Optional.empty();
+    }
+
+    private void reportReverted(Transaction transaction, Optional<Fault> fault, Outbox out) {
+        decision(transaction)
+                .ifPresent(content -> out.report(new Fact.DecisionReverted(transaction.id(), content.member(), fault)));
+    }
+
+    /**
+     * The next waiting transactions to announce again, only those that the mempool can serve. Each call rotates the
+     * order.
+     */
+    List<Hash> nextToAnnounce(int most, Mempool mempool) {
+        List<Transaction> selected = waiting.values().stream()
+                .filter(transaction -> mempool.contains(transaction.id()))
+                .limit(most)
+                .toList();
+        for (Transaction transaction : selected) {
+            waiting.remove(transaction.id());
+            waiting.put(transaction.id(), transaction);
+        }
+        return selected.stream().map(Transaction::id).toList();
+    }
+
+    // ------------------------------------------------------------------ dropped ones
+
+    private void drop(Transaction transaction, Fault fault, Outbox out) {
+        remove(transaction.id());
+        out.report(new Fact.SubmissionDropped(transaction.id(), exclude(transaction, fault)));
+    }
+
+    /** Keeps a transaction that is on disk from returning at the next start. */
+    DropReason exclude(Transaction transaction, Fault fault) {
+        DropReason reason = new DropReason(
+                fault, transaction.body().nonce(), transaction.body().expiry());
+        dropped.put(transaction.id(), reason);
+        isDroppedUnsaved = true;
+        return reason;
+    }
+
+    /** @return whether it was dropped */
+    boolean revive(Hash transaction) {
+        boolean wasDropped = dropped.remove(transaction) != null;
+        isDroppedUnsaved |= wasDropped;
+        return wasDropped;
+    }
+
+    void restoreDropped(List<DroppedTransaction> earlier) {
+        earlier.forEach(transaction -> dropped.put(transaction.id(), transaction.reason()));
+    }
+
+    boolean isDroppedUnsaved() {
+        return isDroppedUnsaved;
+    }
+
+    /** All remembered ones, oldest first; from now on they count as saved. */
+    List<DroppedTransaction> saveDropped() {
+        isDroppedUnsaved = false;
+        return dropped.entrySet().stream()
+                .map(entry -> new DroppedTransaction(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    /** The latest write of the list may have failed. */
+    void saveFailed() {
+        isSaveOwed = true;
+        isDroppedUnsaved |= !dropped.isEmpty();
+    }
+
+    /** Whether the next submission must write the list of dropped transactions; true once after a failed save. */
+    boolean takeSaveOwed() {
+        boolean wasOwed = isSaveOwed;
+        isSaveOwed = false;
+        return wasOwed;
+    }
+
+    // ------------------------------------------------------------------ queries
+
+    /** Why it was dropped, if it was. */
+    public Optional<DropReason> dropped(Hash transaction) {
+        return Optional.ofNullable(dropped.get(transaction));
+    }
+
+    /** A transaction that is in no block and not dropped, in the mempool or not. */
+    public Optional<Transaction> waiting(Hash transaction) {
+        return Optional.ofNullable(waiting.get(transaction));
+    }
+
+    /** The first nonce of this sender that no transaction has in the mempool, or while it waits for room there. */
+    public long nextNonce(Address sender, Account account, Mempool mempool) {
+        Set<Long> taken = new LinkedHashSet<>();
+        for (Hold hold : held.values()) {
+            if (NO_ROOM.contains(hold.fault()) && hold.transaction().sender().equals(sender)) {
+                taken.add(hold.transaction().body().nonce());
+            }
+        }
+        long next = mempool.nextNonce(sender, account);
+        while (taken.contains(next)) {
+            next = mempool.nextNonce(sender, new Account(account.balance(), next + 1));
+        }
+        return next;
+    }
+
+    /** What keeps a waiting transaction, own or not, out of the next block. */
+    public Delay delay(Transaction transaction, Account sender, Mempool mempool) {
+        long next = nextNonce(transaction.sender(), sender, mempool);
+        Optional<Fault> fault = Optional.ofNullable(held.get(transaction.id()))
+                .filter(hold -> !mempool.contains(transaction.id()))
+                .map(Hold::fault);
+        return new Delay(
+                transaction.body().nonce() > next ? OptionalLong.of(next) : OptionalLong.empty(),
+                fault,
+                fault.filter(known -> !NO_ROOM.contains(known)).isPresent(),
+                Optional.ofNullable(reverted.get(transaction.id())));
+    }
+}

@@ -1,0 +1,227 @@
+package org.kindling.peer.core.transaction;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.Verdict.Waiting.Obstacle;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.congestion.Backpressure;
+import org.kindling.peer.core.gossip.Gossip;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.core.mempool.Origin;
+import org.kindling.peer.core.operation.PendingOperation;
+import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.validation.CheckTransactions;
+import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
+import org.kindling.peer.core.validation.VerifiedTransaction;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * Processes transactions that are submitted here: cheap checks, signature check on a worker, disk, mempool, mesh.
+ *
+ * <p>A submission is on disk before it is acknowledged or sent to any link (INV-001).
+ */
+public final class SubmissionProcessor {
+    private static final int CHECKED_AT_ONCE = 256;
+
+    private final NetworkSpec spec;
+    private final Chain chain;
+    private final Mempool mempool;
+    private final OwnTransactions own;
+    private final Gossip gossip;
+    private final Backpressure backpressure;
+    private final StorageRecovery storage;
+    private final PendingOperations operations;
+    private final Outbox out;
+    /** Submissions that wait for the check of earlier ones. */
+    private final List<Event.Submitted> submissions = new ArrayList<>();
+
+    private int checksOfSubmissions;
+    /** Submissions that are being checked or written. */
+    private int undecided;
+
+    public SubmissionProcessor(
+            NetworkSpec spec,
+            Chain chain,
+            Mempool mempool,
+            OwnTransactions own,
+            Gossip gossip,
+            Backpressure backpressure,
+            StorageRecovery storage,
+            PendingOperations operations,
+            Outbox out) {
+        this.spec = spec;
+        this.chain = chain;
+        this.mempool = mempool;
+        this.own = own;
+        this.gossip = gossip;
+        this.backpressure = backpressure;
+        this.storage = storage;
+        this.operations = operations;
+        this.out = out;
+    }
+
+    /** Whether a submission is on its way to the mempool, so that the next nonce is not known yet. */
+    public boolean isAnyUndecided() {
+        return undecided > 0;
+    }
+
+    public void submitted(Event.Submitted event, long nowMillis) {
+        Transaction transaction = event.transaction();
+        if (mempool.contains(transaction.id()) || own.waiting(transaction.id()).isPresent()) {
+            report(event.token(), transaction, Verdict.ALREADY_KNOWN);
+            return;
+        }
+        Verdict verdict = storage.isBroken()
+                ? new Verdict.Waiting(Obstacle.STORAGE_REFUSES)
+                : mempool.submittable(transaction, chain.state(), next());
+        // The missing nonce may be among the undecided ones.
+        boolean isOpen = undecided > 0 && verdict.refusal().equals(Optional.of(Fault.NONCE_GAP));
+        if (!verdict.isAccepted() && !isOpen) {
+            report(event.token(), transaction, verdict);
+            return;
+        }
+        Optional<Fault> overload = overload(transaction, nowMillis);
+        if (overload.isPresent()) {
+            report(event.token(), transaction, new Verdict.Rejected(overload.get()));
+            return;
+        }
+        backpressure.taken(transaction, nowMillis);
+        undecided++;
+        submissions.add(event);
+        checkSubmissions();
+    }
+
+    /** Why this peer takes no further transaction like this one now. */
+    private Optional<Fault> overload(Transaction transaction, long nowMillis) {
+        Payload payload = transaction.body().payload();
+        boolean isUrgent =
+                payload instanceof Payload.ChangeMember && mempool.isUrgent(transaction, chain.state(), next());
+        if (!own.hasRoom(spec.voting().isOn(), isUrgent || payload instanceof Payload.GoOn)) {
+            return Optional.of(Fault.TOO_MANY_UNSETTLED);
+        }
+        return isUrgent || backpressure.hasRoom(transaction, nowMillis) || mempool.isOutbidBy(transaction)
+                ? Optional.empty()
+                : Optional.of(Fault.TOO_FAST);
+    }
+
+    /** Submissions that arrive during a check are checked, written and published together. */
+    private void checkSubmissions() {
+        if (checksOfSubmissions > 0) {
+            return;
+        }
+        for (int from = 0; from < submissions.size(); from += CHECKED_AT_ONCE) {
+            List<Event.Submitted> some =
+                    List.copyOf(submissions.subList(from, Math.min(submissions.size(), from + CHECKED_AT_ONCE)));
+            operations.expect(
+                    out.compute(new CheckTransactions(
+                            some.stream().map(Event.Submitted::transaction).toList())),
+                    new PendingOperation.CheckSubmissions(some));
+            checksOfSubmissions++;
+        }
+        submissions.clear();
+    }
+
+    public void checked(PendingOperation.CheckSubmissions operation, TransactionsChecked outcome) {
+        checksOfSubmissions--;
+        Iterator<Event.Submitted> checked = operation.submissions().iterator();
+        List<PendingOperation.LogSubmissions.Item> worthLogging = new ArrayList<>();
+        for (VerifiedTransaction verified : outcome.verified()) {
+            Event.Submitted submission = checked.next();
+            while (!submission.transaction().equals(verified.transaction())) {
+                reportForged(submission);
+                submission = checked.next();
+            }
+            chain.remember(verified);
+            Verdict verdict = mempool.admissible(verified.transaction(), Origin.LOCAL, chain.state(), next());
+            if (verdict.isAccepted()) {
+                worthLogging.add(new PendingOperation.LogSubmissions.Item(submission.token(), verified));
+            } else {
+                decided(submission.token(), submission.transaction(), verdict);
+            }
+        }
+        checked.forEachRemaining(this::reportForged);
+        log(worthLogging);
+        checkSubmissions();
+    }
+
+    private void reportForged(Event.Submitted submission) {
+        backpressure.forged(submission.transaction());
+        decided(submission.token(), submission.transaction(), new Verdict.Rejected(Fault.TRANSACTION_FORGED));
+    }
+
+    private void log(List<PendingOperation.LogSubmissions.Item> items) {
+        if (!items.isEmpty()) {
+            List<StoredEntry> entries = new ArrayList<>();
+            boolean isRevived = false;
+            for (PendingOperation.LogSubmissions.Item item : items) {
+                Transaction transaction = item.transaction().transaction();
+                entries.add(new StoredEntry.OwnTransaction(transaction));
+                isRevived |= own.revive(transaction.id());
+            }
+            if (own.takeSaveOwed() || isRevived) {
+                entries.add(new StoredEntry.Dropped(own.saveDropped()));
+            }
+            operations.expect(out.persist(entries), new PendingOperation.LogSubmissions(items));
+        }
+    }
+
+    /**
+     * Adds persisted submissions to the mempool. Rationale: not earlier, because waiting transactions are announced to
+     * every new link and can be mined at any moment.
+     */
+    public void logged(PendingOperation.LogSubmissions operation, long nowMillis) {
+        List<Transaction> accepted = new ArrayList<>();
+        for (PendingOperation.LogSubmissions.Item item : operation.items()) {
+            Transaction transaction = item.transaction().transaction();
+            Verdict verdict = mempool.submit(item.transaction(), chain.state(), next());
+            decided(item.submission(), transaction, verdict);
+            Optional<Fault> fault = verdict.refusal();
+            if (fault.isEmpty()) {
+                own.revive(transaction.id());
+                own.add(transaction);
+            } else if (fault.get() != Fault.NONCE_USED
+                    && own.waiting(transaction.id()).isEmpty()) {
+                own.exclude(transaction, fault.get());
+            }
+            if (verdict.isAccepted()) {
+                accepted.add(transaction);
+            }
+        }
+        gossip.publish(accepted, nowMillis, out);
+    }
+
+    public void writeFailed(PendingOperation.LogSubmissions operation, String reason) {
+        for (PendingOperation.LogSubmissions.Item item : operation.items()) {
+            decided(
+                    item.submission(),
+                    item.transaction().transaction(),
+                    new Verdict.Waiting(Obstacle.STORAGE_FAILED, reason));
+        }
+    }
+
+    private void decided(Token submission, Transaction transaction, Verdict verdict) {
+        undecided--;
+        report(submission, transaction, verdict);
+    }
+
+    private void report(Token submission, Transaction transaction, Verdict verdict) {
+        out.report(new Fact.SubmissionSettled(submission, transaction.id(), verdict));
+    }
+
+    private Height next() {
+        return chain.height().next();
+    }
+}

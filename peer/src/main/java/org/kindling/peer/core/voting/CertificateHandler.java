@@ -1,0 +1,150 @@
+package org.kindling.peer.core.voting;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.Token;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.ChainChange;
+import org.kindling.peer.core.consensus.finality.VotingRules;
+import org.kindling.peer.core.operation.PendingOperation;
+import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
+import org.kindling.peer.core.validation.CheckVotes;
+import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
+import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Validators;
+import org.kindling.protocol.message.Message;
+
+/**
+ * Checks certificates received from other peers: one that fits the local final checkpoint is adopted, one that
+ * contradicts it is reported as a conflict.
+ *
+ * <p>Only certificates signed by at least a third of the current stake are considered. Rationale: it costs nothing to
+ * create another network and finalise blocks in it, and a validator without stake loses nothing by signing. Stake
+ * counts instead of voting weight. Rationale: two partitions that stayed apart until their weights leaked have each
+ * reduced the weight of the other.
+ *
+ * <p>Certificates for unknown blocks wait until the block arrives.
+ */
+public final class CertificateHandler {
+    private static final int WAITING_MAX = 16;
+
+    private final Chain chain;
+    private final Finality finality;
+    private final Sessions sessions;
+    private final PendingOperations operations;
+    private final Outbox out;
+    private final VotingRules rules;
+    private final Set<LinkId> inCheck = new LinkedHashSet<>();
+    /** Valid signatures, not evaluated yet. */
+    private final Set<Certificate> waiting = BoundedMap.set(WAITING_MAX);
+
+    public CertificateHandler(
+            NetworkSpec spec,
+            Chain chain,
+            Finality finality,
+            Sessions sessions,
+            PendingOperations operations,
+            Outbox out) {
+        this.chain = chain;
+        this.finality = finality;
+        this.sessions = sessions;
+        this.operations = operations;
+        this.out = out;
+        this.rules = VotingRules.of(spec);
+    }
+
+    public void heard(LinkId from, Certificate certificate) {
+        boolean isWorthChecking =
+                rules.makesFinal(certificate.content()) && isNew(certificate) && isOfKnownValidators(certificate);
+        if (isWorthChecking && inCheck.add(from)) {
+            Token token = out.compute(new CheckVotes(certificate.votes()));
+            operations.expect(token, new PendingOperation.CheckCertificate(from, certificate));
+        }
+    }
+
+    private boolean isNew(Certificate certificate) {
+        Checkpoint theirs = certificate.content().source();
+        boolean isUndecided = theirs.slot().isAfter(finality.lastFinal().slot()) || finality.isContradictedBy(theirs);
+        return isUndecided
+                && waiting.stream().noneMatch(other -> other.content().equals(certificate.content()));
+    }
+
+    private boolean isOfKnownValidators(Certificate certificate) {
+        Validators stakes = chain.votesInBlocks().proposers();
+        return stakes.isThird(stakes.weightOf(certificate.signers()));
+    }
+
+    /**
+     * Whether the signers have a supermajority here too, so that their block will outweigh any amount of work.
+     * Rationale: a peer that is still syncing knows only an old validator set, whose keys may have been sold or leaked
+     * since.
+     */
+    private boolean isDecisive(Certificate certificate) {
+        Validators stakes = chain.votesInBlocks().proposers();
+        return stakes.isSupermajority(stakes.weightOf(certificate.signers())) && !chain.isBehindBestHeader();
+    }
+
+    /**
+     * Sends both contradicting certificates to all links. Rationale: a conflict concerns every peer, and links that
+     * survived a partition exchange no new Hello.
+     */
+    private void broadcast(Certificate theirs) {
+        for (Session session : sessions.settled()) {
+            finality.sendCertificate(session.link(), out);
+            out.send(session.link(), new Message.Final(theirs));
+        }
+    }
+
+    /** @return the fault of the link, if a signature is invalid */
+    public Optional<Fault> checked(PendingOperation.CheckCertificate operation, VotesChecked outcome) {
+        inCheck.remove(operation.from());
+        Certificate certificate = operation.certificate();
+        outcome.trulySigned().forEach(vote -> finality.checkForGuilt(vote, out));
+        if (outcome.trulySigned().size() < certificate.votes().size()) {
+            return Optional.of(Fault.CERTIFICATE_FORGED);
+        }
+        waiting.add(certificate);
+        return Optional.empty();
+    }
+
+    /**
+     * Sends the latest certificate to all links. Rationale: while finality is stalled, some peers may follow a branch
+     * on which this validator cannot vote.
+     */
+    public void announce() {
+        sessions.settled().forEach(session -> finality.sendCertificate(session.link(), out));
+    }
+
+    /** Evaluates all waiting certificates; called when one arrives and when the chain has grown. */
+    public List<ChainChange> evaluate() {
+        List<ChainChange> changes = new ArrayList<>();
+        for (Certificate certificate : List.copyOf(waiting)) {
+            Checkpoint theirs = certificate.content().source();
+            if (finality.isContradictedBy(theirs)) {
+                if (finality.reportConflict(theirs, out)) {
+                    broadcast(certificate);
+                }
+                waiting.remove(certificate);
+            } else if (chain.hasBlock(certificate.content().target().block())) {
+                changes.addAll(finality.addCertificate(certificate, out));
+                waiting.remove(certificate);
+            } else if (!theirs.slot().isAfter(finality.lastFinal().slot())) {
+                waiting.remove(certificate);
+            } else if (isDecisive(certificate)) {
+                chain.seek(certificate.content().target().block());
+            }
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,209 @@
+package org.kindling.peer.core.voting;
+
+import java.util.List;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.PeerView.HistoryWait;
+import org.kindling.peer.boundary.RecoveredState;
+import org.kindling.peer.boundary.RecoveredState.Signatures;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.session.Sessions;
+import org.kindling.peer.core.sync.Sync;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Electorate;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
+
+/**
+ * Whether this peer knows what its validator key has signed, so that it can sign without contradicting itself.
+ *
+ * <p>A new disk, or one restored from a backup, does not know it. The history is complete again as soon as
+ *
+ * <ul>
+ *   <li>so many validators have voted since the start, for blocks that this peer has, that the others are no
+ *       supermajority. Rationale: whatever was justified before, one of those who voted took part in it, and the blocks
+ *       below its vote contain it;
+ *   <li>and a checkpoint later than the start is justified, which is later than every source signed before, or eight
+ *       checkpoints have passed, in which other peers have sent the earlier votes of this key.
+ * </ul>
+ *
+ * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
+ * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
+ * created.
+ *
+ * <p>A key with a supermajority never meets the first condition; its operator has to confirm that no other peer has
+ * later blocks. That confirmation also helps if all validators have lost their disks. It takes effect after eight
+ * checkpoints in which no peer had later blocks. If the operator has named peers, one of them must be linked; otherwise
+ * a minute without any link is enough. Rationale: peers that are switched off for a night have later blocks, too.
+ */
+public final class SigningHistory {
+    /** Age of a network up to which an empty disk is taken for a first start. */
+    private static final int YOUNG_CHECKPOINTS = 32;
+
+    private static final int SETTLED_CHECKPOINTS = 8;
+    /** As long as the guard listens after a start, so that votes of a second machine with the key arrive. */
+    private static final int LISTENING_CHECKPOINTS = 2;
+    /** Time for the first link, if the operator has confirmed that signatures are lost. */
+    private static final long FIRST_LINK_MILLIS = 60_000;
+
+    private final Chain chain;
+    private final Finality finality;
+    private final Sync sync;
+    private final Sessions sessions;
+    private final Discovery discovery;
+    private final NetworkSpec spec;
+    private final PublicKey self;
+    private final Signatures signatures;
+    private final long startMillis;
+    private final Slot start;
+    private boolean isComplete;
+    private Slot checked;
+    /** The first slot in which those who had voted left no supermajority; genesis before. */
+    private Slot witnessed = Slot.GENESIS;
+    /** The latest slot in which this peer lacked a link that it needed, or fetched old blocks. */
+    private Slot calm;
+
+    public SigningHistory(
+            PeerSetup setup,
+            RecoveredState recovered,
+            Chain chain,
+            Finality finality,
+            Sync sync,
+            Sessions sessions,
+            Discovery discovery,
+            long nowMillis) {
+        this.chain = chain;
+        this.finality = finality;
+        this.sync = sync;
+        this.sessions = sessions;
+        this.discovery = discovery;
+        this.spec = setup.spec();
+        this.self = setup.validator().publicKey();
+        this.signatures = recovered.signatures();
+        this.startMillis = nowMillis;
+        this.start = spec.slotAt(nowMillis);
+        this.checked = start;
+        this.calm = start;
+        this.isComplete = signatures == Signatures.ON_DISK
+                && (!recovered.lastSigned().equals(LastSigned.NOTHING)
+                        || !hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, start));
+    }
+
+    private boolean hasPassed(int checkpoints, Slot since, Slot now) {
+        return now.isAfter(since.plus((long) checkpoints * spec.voting().checkpointSlots()));
+    }
+
+    private Electorate voters() {
+        return chain.votesInBlocks().voters();
+    }
+
+    private boolean isSupermajorityAlone() {
+        return chain.votesInBlocks().isSupermajorityAlone(self);
+    }
+
+    /** The latest slot for which the key may have signed before the start, with the clock of another machine. */
+    Slot lastPossible() {
+        return isComplete ? start : start.plus(spec.voting().checkpointSlots());
+    }
+
+    /** Whether this key may vote and must not sign yet. */
+    boolean isMissing() {
+        return !isComplete && voters().contains(self);
+    }
+
+    /**
+     * Looks once per slot whether the history is complete.
+     *
+     * @param known what the key has signed, as far as it is known
+     * @return whether it has become complete
+     */
+    boolean completes(LastSigned known, long nowMillis) {
+        Slot now = spec.slotAt(nowMillis);
+        if (isComplete || !now.isAfter(checked)) {
+            return false;
+        }
+        checked = now;
+        if (isFetching(nowMillis) || needsLink() || isFirstLinkPending(nowMillis)) {
+            calm = now;
+        }
+        if (!isMissing()) {
+            return false;
+        }
+        if (witnessed.equals(Slot.GENESIS) && isWitnessed()) {
+            witnessed = now;
+        }
+        isComplete = isSettled(now)
+                || isUnused(known) && hasPassed(SETTLED_CHECKPOINTS, calm, now)
+                || signatures == Signatures.ABANDONED && hasPassed(SETTLED_CHECKPOINTS, calm, now);
+        return isComplete;
+    }
+
+    private boolean isFetching(long nowMillis) {
+        return sync.isCatchingUp(nowMillis) || sync.isAwaitingHeaders() || chain.isBehindBestHeader();
+    }
+
+    /** Whether a peer with later blocks may still be found. */
+    private boolean isFirstLinkPending(long nowMillis) {
+        return signatures == Signatures.ABANDONED
+                && sessions.settled().isEmpty()
+                && (arePeersNamed() || nowMillis < startMillis + FIRST_LINK_MILLIS);
+    }
+
+    private boolean arePeersNamed() {
+        return discovery.book().manual() > 0;
+    }
+
+    private boolean needsLink() {
+        return sessions.settled().isEmpty()
+                && (signatures == Signatures.ABANDONED ? arePeersNamed() : !isSupermajorityAlone());
+    }
+
+    /** Whether the validators that have not voted since the start, this one included, could decide nothing alone. */
+    private boolean isWitnessed() {
+        Hash head = chain.head().block();
+        List<PublicKey> silent = voters().keys().stream()
+                .filter(validator -> validator.equals(self) || !hasVotedSinceStart(validator, head))
+                .toList();
+        return !voters().isSupermajority(silent);
+    }
+
+    private boolean hasVotedSinceStart(PublicKey validator, Hash head) {
+        return finality.book()
+                .latestOf(validator)
+                .filter(vote -> vote.target().slot().isAfter(start))
+                .filter(vote -> chain.checkpoints().isAncestor(vote.target().block(), head))
+                .isPresent();
+    }
+
+    private boolean isSettled(Slot now) {
+        Slot justified = chain.votesInBlocks().justified().slot();
+        int checkpoints = justified.isAfter(lastPossible()) ? LISTENING_CHECKPOINTS : SETTLED_CHECKPOINTS;
+        return !witnessed.equals(Slot.GENESIS) && hasPassed(checkpoints, witnessed, now);
+    }
+
+    /** Whether nothing shows that the key has ever signed. */
+    private boolean isUnused(LastSigned known) {
+        return signatures == Signatures.ON_DISK && known.equals(LastSigned.NOTHING);
+    }
+
+    /**
+     * What the validator waits for.
+     *
+     * @param known what the key has signed, as far as it is known
+     */
+    HistoryWait waitsFor(LastSigned known) {
+        if (isComplete || signatures == Signatures.ON_DISK && !isMissing()) {
+            return HistoryWait.NONE;
+        }
+        if (needsLink()) {
+            return HistoryWait.LINK;
+        }
+        boolean isTimed = signatures == Signatures.ABANDONED || !witnessed.equals(Slot.GENESIS) || isUnused(known);
+        if (isTimed) {
+            return HistoryWait.OWN_VOTES;
+        }
+        return isSupermajorityAlone() ? HistoryWait.OPERATOR : HistoryWait.VALIDATORS;
+    }
+}

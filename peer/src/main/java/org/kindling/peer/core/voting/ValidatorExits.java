@@ -1,0 +1,88 @@
+package org.kindling.peer.core.voting;
+
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.PeerView.Exit;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/**
+ * Progress of validators that have withdrawn their stake.
+ *
+ * <p>A change of stakes takes effect when its block is final, and is settled when a later block is final by the votes
+ * of both the old and the new validators. An exit is complete when a block is final in whose state the validator has no
+ * vote. Rationale: from then on no other branch can require its vote.
+ */
+public final class ValidatorExits {
+    /** Usual number of checkpoints until a change takes effect, until it is settled, and until that is final. */
+    private static final int CHECKPOINTS_TO_ACT = 3;
+
+    private static final int CHECKPOINTS_TO_SETTLE = 3;
+    private static final int CHECKPOINTS_TO_BE_FINAL = 2;
+
+    private final Chain chain;
+    private final Finality finality;
+    private final NetworkSpec spec;
+    private final PublicKey own;
+    private boolean hasBeenValidator;
+
+    /** @param signed what the local key has signed in earlier runs */
+    public ValidatorExits(PeerSetup setup, LastSigned signed, Chain chain, Finality finality) {
+        this.chain = chain;
+        this.finality = finality;
+        this.spec = setup.spec();
+        this.own = setup.validator().publicKey();
+        this.hasBeenValidator = !signed.equals(LastSigned.NOTHING);
+    }
+
+    /** Called after every step. */
+    public void wake() {
+        hasBeenValidator = hasBeenValidator || chain.votesInBlocks().mayVote(own);
+    }
+
+    public boolean hasBeenValidator() {
+        return hasBeenValidator;
+    }
+
+    public Exit of(PublicKey validator) {
+        BranchFinality head = chain.votesInBlocks();
+        Amount stake = Amount.of(head.stakeOf(validator));
+        Exit.Stage stage = stage(head, validator);
+        return new Exit(stage, stake, stage == Exit.Stage.DONE ? 0 : millis(checkpointsLeft(head, validator)));
+    }
+
+    private Exit.Stage stage(BranchFinality head, PublicKey validator) {
+        if (head.stakeOf(validator) > 0) {
+            return Exit.Stage.STAYS;
+        }
+        if (!head.mayVote(validator)) {
+            return mayVoteAtLastFinal(validator) ? Exit.Stage.NEEDED : Exit.Stage.DONE;
+        }
+        return head.hasSuccessors() ? Exit.Stage.NEEDED : Exit.Stage.LAST;
+    }
+
+    private boolean mayVoteAtLastFinal(PublicKey validator) {
+        return chain.checkpoints()
+                .votesAt(finality.persisted().last().block())
+                .filter(state -> state.mayVote(validator))
+                .isPresent();
+    }
+
+    private static int checkpointsLeft(BranchFinality head, PublicKey validator) {
+        if (!head.mayVote(validator)) {
+            return CHECKPOINTS_TO_BE_FINAL;
+        }
+        boolean hasActed = !head.proposers().contains(validator);
+        return CHECKPOINTS_TO_BE_FINAL + CHECKPOINTS_TO_SETTLE + (hasActed ? 0 : CHECKPOINTS_TO_ACT);
+    }
+
+    private long millis(int checkpoints) {
+
+        return (long) checkpoints
+                * spec.voting().checkpointSlots()
+                * spec.voting().slotMillis();
+    }
+}

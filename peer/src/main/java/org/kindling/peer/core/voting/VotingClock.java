@@ -1,0 +1,76 @@
+package org.kindling.peer.core.voting;
+
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.session.ClockWatch;
+import org.kindling.protocol.crypto.PublicKey;
+
+/**
+ * Whether the local clock is trusted enough to sign a vote.
+ *
+ * <p>A validator without any peer waits longer. One whose clock is disputed by all reference peers waits until the
+ * clock is right, unless it has a supermajority alone. Rationale: with a clock that is hours ahead it would sign for a
+ * future slot, and could not sign again before that time. One inbound peer with the same time is enough to sign, even
+ * if it could not be dialled yet: a false confirmation only ends the wait early.
+ */
+public final class VotingClock {
+    private static final int ISOLATED_INTERVALS = 10;
+
+    private final Chain chain;
+    private final ClockWatch clock;
+    private final Outbox out;
+    private final PublicKey validator;
+    private final long isolatedWaitMillis;
+    private long isolatedUntilMillis;
+    private boolean hasSeenReference;
+    private boolean isContradicted;
+
+    public VotingClock(PeerSetup setup, Chain chain, ClockWatch clock, Outbox out, long nowMillis) {
+        this.chain = chain;
+        this.clock = clock;
+        this.out = out;
+        this.validator = setup.validator().publicKey();
+        this.isolatedWaitMillis = (long) ISOLATED_INTERVALS
+                * setup.spec().voting().checkpointSlots()
+                * setup.spec().voting().slotMillis();
+        this.isolatedUntilMillis = nowMillis + isolatedWaitMillis;
+    }
+
+    /** Discards all observations of other clocks, which refer to the previous local time. */
+    void jumped(long nowMillis) {
+        isContradicted = false;
+        hasSeenReference = false;
+        isolatedUntilMillis = nowMillis + isolatedWaitMillis;
+    }
+
+    /** Updates the comparison with other clocks. Without reference peers the last result stays. */
+    void compare() {
+        if (!clock.hasReference()) {
+            return;
+        }
+        hasSeenReference = true;
+        boolean wasContradicted = isContradicted;
+        long offset = clock.likelyOffsetMillis();
+        isContradicted = Math.abs(offset) > isolatedWaitMillis;
+        if (isDisputed() && !wasContradicted && !clock.isOff()) {
+            out.report(new Fact.ClockOff(offset));
+        }
+    }
+
+    boolean isTrusted(long nowMillis) {
+        return isSupermajorityAlone()
+                || (!isContradicted
+                        && (hasSeenReference || clock.isConfirmedByAnyLink() || nowMillis >= isolatedUntilMillis));
+    }
+
+    /** Whether the clocks of all recent reference peers contradict the local one, and other votes are needed. */
+    boolean isDisputed() {
+        return isContradicted && !isSupermajorityAlone();
+    }
+
+    private boolean isSupermajorityAlone() {
+        return chain.votesInBlocks().isSupermajorityAlone(validator);
+    }
+}

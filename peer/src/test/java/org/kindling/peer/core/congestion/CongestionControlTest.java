@@ -1,0 +1,204 @@
+package org.kindling.peer.core.congestion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.kindling.peer.core.congestion.CongestionControl.Arrival;
+import org.kindling.peer.core.congestion.CongestionControl.Backlog;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Transaction;
+
+final class CongestionControlTest {
+    private static final long SLOT = 1_000;
+    private static final long IN_TIME = 100;
+    private static final long LATE = 900;
+    private static final int LOADED = 100_000;
+    private static final Backlog NONE = new Backlog(0, 0);
+
+    private long now = 1_000_000;
+    private final CongestionControl control = new CongestionControl(SLOT);
+
+    private void full(int blocks, long delayMillis) {
+        for (int i = 0; i < blocks; i++) {
+            now += SLOT;
+            control.applied(new Arrival(delayMillis, control.blockBytesMax(), false), NONE, now);
+        }
+    }
+
+    @Test
+    void fullBlocksInTimeGrowToTheLimitOfTheLedger() {
+        int before = control.blockBytesMax();
+        full(1, IN_TIME);
+        assertThat(control.blockBytesMax()).isEqualTo(2 * before);
+
+        full(10, IN_TIME);
+
+        assertThat(control.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
+    }
+
+    @Test
+    void lateBlocksShrinkButAlwaysHaveRoomForTheLargestTransaction() {
+        int before = control.blockBytesMax();
+        full(2, LATE);
+        assertThat(control.blockBytesMax()).isEqualTo(before / 2);
+
+        full(100, LATE);
+
+        assertThat(control.blockBytesMax()).isGreaterThanOrEqualTo(Transaction.BYTES_MAX);
+    }
+
+    @Test
+    void singleLateBlocksDoNotShrinkThem() {
+        full(10, IN_TIME);
+
+        for (int i = 0; i < 10; i++) {
+            full(1, LATE);
+            assertThat(control.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
+            full(1, IN_TIME);
+        }
+    }
+
+    @Test
+    void aBlockThatTakesLongerThanItsSlotShrinksThemAtOnce() {
+        int before = control.blockBytesMax();
+
+        full(1, SLOT + 1);
+
+        assertThat(control.blockBytesMax()).isEqualTo(before / 2);
+    }
+
+    @Test
+    void theyGrowAgainWhenTheyAreInTime() {
+        full(100, LATE);
+
+        full(40, IN_TIME);
+
+        assertThat(control.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
+    }
+
+    @Test
+    void clientsMaySubmitUntilTwoBlocksWait() {
+        long twoBlocks = 2L * control.blockBytesMax();
+
+        assertThat(control.hasRoom(twoBlocks - 1, 0)).isTrue();
+        assertThat(control.hasRoom(twoBlocks, 0)).isFalse();
+    }
+
+    @Test
+    void transactionsThatNoBlockCanIncludeDoNotKeepOthersOut() {
+        long stuck = 100L * Block.BYTES_MAX;
+        assertThat(control.hasRoom(stuck, 0)).isFalse();
+
+        control.applied(new Arrival(IN_TIME, 0, false), new Backlog(stuck, stuck), now);
+
+        assertThat(control.hasRoom(stuck, 0)).isTrue();
+        assertThat(control.hasRoom(stuck + 2L * control.blockBytesMax(), 0)).isFalse();
+    }
+
+    @Test
+    void transactionsBehindAMissingNonceDoNotKeepOthersOutWhileBlocksAreLarge() {
+        long stuck = 100L * Block.BYTES_MAX;
+
+        control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(stuck, 0), now);
+
+        assertThat(control.hasRoom(stuck, 0)).isTrue();
+    }
+
+    @Test
+    void theSmallerBlockOfAnotherValidatorDoesNotLetTheBacklogGrow() {
+        full(10, IN_TIME);
+        long backlog = 2L * Block.BYTES_MAX;
+
+        control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(backlog, backlog), now);
+
+        assertThat(control.hasRoom(backlog, 0)).isFalse();
+    }
+
+    @Test
+    void anEarlyBlockOfAnotherValidatorAllowsTwiceItsSizeAfterLateOnes() {
+        full(100, LATE);
+
+        control.applied(new Arrival(SLOT / 4, LOADED, false), NONE, now);
+
+        assertThat(control.blockBytesMax()).isEqualTo(2 * LOADED);
+    }
+
+    @Test
+    void ownBlocksAndThoseJustInTimeAllowLittleMoreThanTheirSizeAfterLateOnes() {
+        full(100, LATE);
+
+        control.applied(new Arrival(1, LOADED, true), NONE, now);
+        control.applied(new Arrival(SLOT / 2, LOADED, false), NONE, now);
+
+        assertThat(control.blockBytesMax()).isEqualTo(LOADED * 6 / 5);
+    }
+
+    @Test
+    void afterEmptyBlocksAStandInWaitsForALargeBlockButNotForASmallOne() {
+        full(10, IN_TIME);
+
+        for (int i = 0; i < 100; i++) {
+            control.applied(new Arrival(1, 0, false), NONE, now);
+        }
+
+        assertThat(control.standInWaitMillis(LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
+        assertThat(control.standInWaitMillis(500, 0)).isZero();
+    }
+
+    @Test
+    void aStandInWaitsLongerThanBlocksUsuallyTake() {
+        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
+
+        for (int i = 0; i < 20; i++) {
+            control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
+        }
+        assertThat(control.standInWaitMillis(LOADED, 0)).isBetween(140L, 250L);
+
+        full(20, 5 * SLOT);
+        assertThat(control.standInWaitMillis(LOADED, 0)).isEqualTo(SLOT / 2);
+    }
+
+    @Test
+    void clientsAreRefusedWhileLinksAreFarBehind() {
+        assertThat(control.hasRoom(0, SLOT / 10)).isTrue();
+        assertThat(control.hasRoom(0, SLOT / 4)).isFalse();
+    }
+
+    @Test
+    void aBlockLeavesOutUnsentTransactionsAndAStandInWaitsLongest() {
+        assertThat(control.nextBlockBytesMax(LOADED, 30_000)).isEqualTo(LOADED - 30_000);
+        assertThat(control.nextBlockBytesMax(LOADED, 2 * LOADED)).isZero();
+        assertThat(control.standInWaitMillis(LOADED, 30_000)).isEqualTo(SLOT / 2);
+    }
+
+    @Test
+    void smallBlocksThatAreLateChangeNothing() {
+        int before = control.blockBytesMax();
+
+        for (int i = 0; i < 50; i++) {
+            now += SLOT;
+            control.applied(new Arrival(LATE, 500, false), NONE, now);
+        }
+
+        assertThat(control.blockBytesMax()).isEqualTo(before);
+        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
+    }
+
+    @Test
+    void oldBlocksFetchedWhileSyncingDoNotCount() {
+        int before = control.blockBytesMax();
+
+        full(50, 100 * SLOT);
+
+        assertThat(control.blockBytesMax()).isEqualTo(before);
+        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
+    }
+
+    @Test
+    void thereIsNoLimitWhereValidatorsDoNotTakeTurns() {
+        CongestionControl free = new CongestionControl(0);
+
+        assertThat(free.hasRoom(Long.MAX_VALUE, 0)).isTrue();
+        assertThat(free.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
+    }
+}

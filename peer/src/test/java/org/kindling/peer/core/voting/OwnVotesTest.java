@@ -1,0 +1,197 @@
+package org.kindling.peer.core.voting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.kindling.peer.core.chain.StakeChainFixture.SLOT_MILLIS;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.kindling.peer.boundary.Direction;
+import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.PeerView.HistoryWait;
+import org.kindling.peer.boundary.RecoveredState;
+import org.kindling.peer.boundary.RecoveredState.Signatures;
+import org.kindling.peer.boundary.SavedAddressBook;
+import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.VotingFact;
+import org.kindling.peer.core.PeerFixture;
+import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.peer.core.chain.StakeChainFixture;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Voting;
+
+/** When one of four validators signs votes. */
+final class OwnVotesTest {
+    private static final LinkId LINK = new LinkId(Direction.OUTBOUND, 1);
+    private static final LinkId CALLER = new LinkId(Direction.INBOUND, 1);
+    private static final long HOUR = 3_600_000;
+    private static final KeyPair KEY = BlockFixture.key("node");
+    private static final NetworkSpec SPEC = StakeChainFixture.spec(
+            Voting.Stall.WAIT,
+            List.of(KEY, BlockFixture.key("second"), BlockFixture.key("third"), BlockFixture.key("fourth")));
+
+    /** Two intervals of silence after the start, and the next checkpoint. */
+    private static final int MIN_SLOTS = 4 * SPEC.voting().checkpointSlots();
+
+    private final PeerFixture validator = PeerFixture.inNewNetwork(SPEC).started();
+
+    private static boolean hasSigned(PeerFixture peer) {
+        start(peer, LINK);
+        return signsWithin(20, peer);
+    }
+
+    private static void start(PeerFixture peer, LinkId link) {
+        peer.step(new Event.Instructed(new Instruction.StartMining()));
+        peer.linked(link);
+    }
+
+    private static boolean signsWithin(int slots, PeerFixture peer) {
+        for (int tenth = 0; tenth < 10 * slots; tenth++) {
+            peer.pass(SLOT_MILLIS / 10);
+            peer.serve();
+        }
+        return peer.written.stream().anyMatch(StoredEntry.ValidatorSigned.class::isInstance);
+    }
+
+    @Test
+    void oneOutboundPeerWithTheSameTimeIsEnough() {
+        assertThat(hasSigned(validator)).isTrue();
+    }
+
+    @Test
+    void oneInboundPeerWithTheSameTimeIsEnough() {
+        start(validator, CALLER);
+
+        assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
+    }
+
+    @Test
+    void anInboundPeerWithAnotherTimeOnlyDelaysVotes() {
+        validator.theirsAheadMillis = -HOUR;
+        start(validator, CALLER);
+
+        assertThat(signsWithin(MIN_SLOTS, validator)).isFalse();
+        assertThat(signsWithin(20, validator)).isTrue();
+    }
+
+    @Test
+    void aDisputedClockStopsVotesAndIsReported() {
+        validator.theirsAheadMillis = -HOUR;
+
+        assertThat(hasSigned(validator)).isFalse();
+        assertThat(validator.facts()).containsOnlyOnce(new Fact.ClockOff(-HOUR));
+        assertThat(validator.peer.view().ownValidator().isClockOff()).isTrue();
+    }
+
+    @Test
+    void aDisputedClockStopsVotesAfterAllLinksAreClosed() {
+        validator.theirsAheadMillis = -HOUR;
+        assertThat(hasSigned(validator)).isFalse();
+
+        validator.step(new Event.Disconnected(LINK, "the cable"));
+
+        assertThat(signsWithin(20, validator)).isFalse();
+        assertThat(validator.peer.view().ownValidator().isClockOff()).isTrue();
+    }
+
+    @Test
+    void votesResumeAfterTheClockIsCorrectedWithoutLinks() {
+        validator.theirsAheadMillis = -HOUR;
+        assertThat(hasSigned(validator)).isFalse();
+        validator.step(new Event.Disconnected(LINK, "the cable"));
+
+        validator.step(new Event.ClockJumped(SLOT_MILLIS));
+
+        assertThat(signsWithin(20, validator)).isTrue();
+    }
+
+    @Test
+    void aDisputedClockIsNotShownWhileVotingIsOff() {
+        validator.theirsAheadMillis = -HOUR;
+        assertThat(hasSigned(validator)).isFalse();
+
+        validator.step(new Event.Instructed(new Instruction.StopMining()));
+
+        assertThat(validator.peer.view().ownValidator().isClockOff()).isFalse();
+    }
+
+    @Test
+    void votesSignedForAFutureSlotAreReportedWithTheEndOfTheSilence() {
+        Slot ahead = SPEC.slotAt(validator.now + 2 * HOUR);
+        RecoveredState recoveredState = new RecoveredState(
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                SavedAddressBook.nothing(),
+                1_000,
+                new LastSigned(Slot.GENESIS, ahead, false),
+                Optional.empty());
+        PeerFixture again = new PeerFixture(SPEC, recoveredState, id -> Optional.empty()).started();
+
+        assertThat(hasSigned(again)).isFalse();
+        assertThat(again.facts()).containsOnlyOnce(new VotingFact.SignedAhead(KEY.publicKey(), SPEC.beginOf(ahead)));
+    }
+
+    @Test
+    void anEmptyDiskInAnOldNetworkSignsNothingBeforeALink() {
+        PeerFixture late = new PeerFixture(SPEC).started();
+        late.step(new Event.Instructed(new Instruction.StartMining()));
+        assertThat(signsWithin(100, late)).isFalse();
+        assertThat(waitsFor(late)).isEqualTo(HistoryWait.LINK);
+
+        late.linked(LINK);
+
+        assertThat(waitsFor(late)).isEqualTo(HistoryWait.OWN_VOTES);
+        assertThat(signsWithin(20, late)).isTrue();
+        assertThat(waitsFor(late)).isEqualTo(HistoryWait.NONE);
+    }
+
+    @Test
+    void aRestoredDiskNeedsVotesOfOtherValidatorsAndNotOnlyALink() {
+        PeerFixture restored = recovered(Signatures.MISSING);
+
+        assertThat(hasSigned(restored)).isFalse();
+
+        assertThat(waitsFor(restored)).isEqualTo(HistoryWait.VALIDATORS);
+        assertThat(signsWithin(100, restored)).isFalse();
+    }
+
+    @Test
+    void theOperatorCanConfirmThatNoPeerKnowsTheMissingVotes() {
+        PeerFixture abandoned = recovered(Signatures.ABANDONED);
+        abandoned.step(new Event.Instructed(new Instruction.StartMining()));
+
+        assertThat(signsWithin(60, abandoned)).isFalse();
+        assertThat(signsWithin(20, abandoned)).isTrue();
+    }
+
+    @Test
+    void aValidatorThatTakesOverWaitsForThePeersThatItsOperatorHasNamed() {
+        PeerFixture abandoned = recovered(Signatures.ABANDONED);
+        abandoned.step(new Event.Instructed(new Instruction.StartMining()));
+        abandoned.step(new Event.Instructed(new Instruction.Befriend(new Endpoint("10.0.0.2", 7000))));
+
+        assertThat(signsWithin(200, abandoned)).isFalse();
+        assertThat(waitsFor(abandoned)).isEqualTo(HistoryWait.LINK);
+
+        abandoned.linked(LINK);
+
+        assertThat(signsWithin(20, abandoned)).isTrue();
+    }
+
+    private static PeerFixture recovered(Signatures signatures) {
+        RecoveredState state = RecoveredState.nothing().with(LastSigned.NOTHING, signatures);
+        return new PeerFixture(SPEC, state, id -> Optional.empty()).started();
+    }
+
+    private static HistoryWait waitsFor(PeerFixture peer) {
+        return peer.peer.view().ownValidator().historyWait();
+    }
+}

@@ -36,7 +36,7 @@ import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.peer.core.transaction.MempoolUpdater;
 import org.kindling.peer.core.transaction.OwnTransactionTracker;
-import org.kindling.peer.core.transaction.SubmissionProcessor;
+import org.kindling.peer.core.transaction.SubmissionHandler;
 import org.kindling.peer.core.transaction.TransactionHandler;
 import org.kindling.peer.core.voting.CertificateHandler;
 import org.kindling.peer.core.voting.Finality;
@@ -49,7 +49,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 /** The handlers of one peer, each connected to the components that it uses. A handler knows only those above it. */
 final class Handlers {
     final TransactionHandler transactions;
-    final SubmissionProcessor submissions;
+    final SubmissionHandler submissions;
     final OwnTransactionTracker ownTransactions;
 
     final CarrierHandler carriers;
@@ -91,19 +91,15 @@ final class Handlers {
 
         transactions =
                 new TransactionHandler(limits.mempool(), chain, mempool, peer.own, gossip, sessions, operations, out);
-        submissions = new SubmissionProcessor(
+        submissions = new SubmissionHandler(
                 spec, chain, mempool, peer.own, gossip, peer.backpressure, peer.storage, operations, out);
         ownTransactions = new OwnTransactionTracker(
                 peer.own, peer.settlement, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
-        MempoolUpdater mempoolUpdater = new MempoolUpdater(chain, mempool, peer.own, gossip, peer.backpressure, out);
 
         MemberLedger ledger = new MemberLedger(spec, chain, finality, sync, peer.clock, peer.storage);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         Admission admission = new Admission(setup, ledger, carriers, chain, sessions, out);
-        RefusalNotices notices = new RefusalNotices(setup, ledger, admission);
-        MemberJoin join = new MemberJoin(setup, ledger, admission, mempool, peer.own, submissions, transactions);
-        Appointment appointment = new Appointment(setup, ledger, peer.producer);
-        members = new MemberHandler(setup, ledger, notices, join, appointment, out);
+        members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);
         forecasts = new MemberForecasts(spec, ledger, members, presence, carriers, chain, mempool);
 
@@ -116,32 +112,58 @@ final class Handlers {
         handshakes =
                 new HandshakeHandler(setup, links, admission, sessions, discovery, peer.ownRecord, chain, records, out);
 
-        SigningHistory history =
-                new SigningHistory(setup, recovered, chain, finality, sync, sessions, discovery, nowMillis);
-        VotingClock votingClock = new VotingClock(setup, chain, peer.clock, out, nowMillis);
-        ownVotes = new OwnVotes(
-                setup,
-                recovered.lastSigned(),
-                history,
-                votingClock,
-                chain,
-                finality,
-                peer.producer,
-                operations,
-                out,
-                nowMillis);
+        ownVotes = ownVotes(peer, recovered, nowMillis);
         certificates = new CertificateHandler(spec, chain, finality, sessions, operations, out);
         votes = new VoteHandler(chain, finality, gossip, ownVotes, certificates, operations, out);
 
         maintenance = new ChainMaintenance(chain, peer.settlement, peer.storage, operations, out);
-        TipHandler tips = new TipHandler(
-                mempoolUpdater, sync, links, peer.slotLoad, peer.producer, peer.backpressure, maintenance, out);
-        importer = new BlockImporter(chain, sync, gossip, sessions, votes, links, tips, operations, out);
+        importer = importer(peer);
         headers = new HeaderHandler(chain, sync, gossip, sessions, out);
         blocks = new BlockHandler(
                 headers, importer, chain, sync, gossip, peer.compactBlocks, mempool, peer.storage, out);
         damagedBlocks = new DamagedBlocks(setup, chain, sessions, out);
         production = new BlockProduction(spec, peer.producer, importer, ownVotes, sync, peer.clock, peer.storage, out);
         requests = new RequestHandler(limits.sync(), chain, mempool, finality, gossip, sessions, out);
+    }
+
+    private MemberHandler members(PeerComponents peer, MemberLedger ledger, Admission admission) {
+        RefusalNotices notices = new RefusalNotices(peer.setup, ledger, admission);
+        MemberJoin join =
+                new MemberJoin(peer.setup, ledger, admission, peer.mempool, peer.own, submissions, transactions);
+        Appointment appointment = new Appointment(peer.setup, ledger, peer.producer);
+        return new MemberHandler(peer.setup, ledger, notices, join, appointment, peer.out);
+    }
+
+    private static OwnVotes ownVotes(PeerComponents peer, RecoveredState recovered, long nowMillis) {
+        SigningHistory history = new SigningHistory(
+                peer.setup, recovered, peer.chain, peer.finality, peer.sync, peer.sessions, peer.discovery, nowMillis);
+        VotingClock votingClock = new VotingClock(peer.setup, peer.chain, peer.clock, peer.out, nowMillis);
+        return new OwnVotes(
+                peer.setup,
+                recovered.lastSigned(),
+                history,
+                votingClock,
+                peer.chain,
+                peer.finality,
+                peer.producer,
+                peer.operations,
+                peer.out,
+                nowMillis);
+    }
+
+    private BlockImporter importer(PeerComponents peer) {
+        MempoolUpdater mempoolUpdater =
+                new MempoolUpdater(peer.chain, peer.mempool, peer.own, peer.gossip, peer.backpressure, peer.out);
+        TipHandler tips = new TipHandler(
+                mempoolUpdater,
+                peer.sync,
+                links,
+                peer.slotLoad,
+                peer.producer,
+                peer.backpressure,
+                maintenance,
+                peer.out);
+        return new BlockImporter(
+                peer.chain, peer.sync, peer.gossip, peer.sessions, votes, links, tips, peer.operations, peer.out);
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.transaction.OwnTransactions;
-import org.kindling.peer.core.transaction.SubmissionProcessor;
+import org.kindling.peer.core.transaction.SubmissionHandler;
 import org.kindling.peer.core.transaction.TransactionHandler;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -27,7 +27,7 @@ public final class MemberJoin {
     private final Admission admission;
     private final Mempool mempool;
     private final OwnTransactions own;
-    private final SubmissionProcessor submissions;
+    private final SubmissionHandler submissions;
     private final TransactionHandler transactions;
     private final NetworkSpec spec;
     private final KeyPair key;
@@ -42,7 +42,7 @@ public final class MemberJoin {
             Admission admission,
             Mempool mempool,
             OwnTransactions own,
-            SubmissionProcessor submissions,
+            SubmissionHandler submissions,
             TransactionHandler transactions) {
         this.ledger = ledger;
         this.admission = admission;

@@ -71,7 +71,7 @@ final class Routes {
         get("/v1/members/:key/forecast", members::forecast, "role");
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
-        writeHandlers(new SubmissionHandler(peer), changes, new BanRoutes(peer));
+        writeHandlers(new SubmissionRoutes(peer), changes, new BanRoutes(peer));
         probes();
         get("/v1/events", events::open, "event");
         get("/openapi.yaml", StaticDocument.description()::answer);
@@ -165,7 +165,7 @@ final class Routes {
      * Rationale: the status page manages peers with the token that the operator enters. It submits no transactions,
      * because it has no keys to sign them; pages of allowed origins may have.
      */
-    private void writeHandlers(SubmissionHandler submissions, WriteHandlers writeHandlers, BanRoutes bans) {
+    private void writeHandlers(SubmissionRoutes submissions, WriteHandlers writeHandlers, BanRoutes bans) {
         post("/v1/txs", gate::admitChange, submissions::submit);
         post("/v1/peers", gate::admitChangeFromPage, writeHandlers::addPeer);
         post("/v1/mining", gate::admitChangeFromPage, writeHandlers::startMining);

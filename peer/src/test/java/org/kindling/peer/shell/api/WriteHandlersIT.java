@@ -126,7 +126,7 @@ final class WriteHandlersIT {
 
     @Test
     void anArrayWithTooManyTransactionsIsABadRequest() throws Exception {
-        String tooMany = "[" + "7,".repeat(SubmissionHandler.TRANSACTIONS_MAX) + "7]";
+        String tooMany = "[" + "7,".repeat(SubmissionRoutes.TRANSACTIONS_MAX) + "7]";
 
         assertThat(submit(tooMany).fault()).isEqualTo("bad-request");
         assertThat(submit(tooMany).text()).contains("from 1 to 1000");

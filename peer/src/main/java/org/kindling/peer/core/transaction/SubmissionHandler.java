@@ -33,7 +33,7 @@ import org.kindling.protocol.ledger.Transaction;
  *
  * <p>A submission is on disk before it is acknowledged or sent to any link (INV-001).
  */
-public final class SubmissionProcessor {
+public final class SubmissionHandler {
     private static final int CHECKED_AT_ONCE = 256;
 
     private final NetworkSpec spec;
@@ -52,7 +52,7 @@ public final class SubmissionProcessor {
     /** Submissions that are being checked or written. */
     private int undecided;
 
-    public SubmissionProcessor(
+    public SubmissionHandler(
             NetworkSpec spec,
             Chain chain,
             Mempool mempool,

@@ -24,7 +24,7 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.tracker.gate.Problem;
 
 /** Handler of submitted transactions, one or many in a request. */
-final class SubmissionHandler {
+final class SubmissionRoutes {
     /** Transactions in one request. */
     static final int TRANSACTIONS_MAX = 1_000;
 
@@ -41,7 +41,7 @@ final class SubmissionHandler {
     private final PeerAccess peer;
     private final TransactionStanding standing;
 
-    SubmissionHandler(PeerAccess peer) {
+    SubmissionRoutes(PeerAccess peer) {
         this.peer = peer;
         this.standing = new TransactionStanding(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
     }

@@ -30,10 +30,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Where things are built. -Dquick builds elsewhere, so that a quick class file is never mistaken for a checked one. -->
+    <!-- -Dquick uses another build directory, so that unchecked class files are never taken for checked ones. -->
     <kindling.target>target</kindling.target>
 
-    <!-- What the running system is made of. -->
+    <!-- Versions of run-time libraries. -->
     <accp.version>2.5.0</accp.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
@@ -56,7 +56,7 @@
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <vertx.version>5.2.3</vertx.version>
 
-    <!-- What checks it. -->
+    <!-- Versions of test libraries and static checks. -->
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -68,7 +68,7 @@
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.10.1</axe.version>
 
-    <!-- JUnit tags left out of the ordinary build; the profile of the same name lets its own tag in. -->
+    <!-- JUnit tags excluded from the default build; the profile with the name of a tag includes it. -->
     <kindling.without.long>long</kindling.without.long>
     <kindling.without.bench>bench</kindling.without.bench>
     <kindling.without.processes>processes</kindling.without.processes>
@@ -81,13 +81,13 @@
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>
-    <!-- Off: what is a matter of taste. -->
+    <!-- Checks of style only are off. -->
     <kindling.errorprone>-XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:OperatorPrecedence:OFF -Xep:CanonicalDuration:OFF -XepExcludedPaths:.*/generated-sources/.*</kindling.errorprone>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- One netty and one kotlin for everybody: these come first because the first mention wins. -->
+      <!-- One version of Netty and Kotlin for all modules. These come first because the first declaration wins. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -193,7 +193,7 @@
         <artifactId>mapdb</artifactId>
         <version>${mapdb.version}</version>
       </dependency>
-      <!-- MapDB asks for ranges of these; a range is a different build every month. -->
+      <!-- MapDB declares version ranges for these; fixed versions keep the build reproducible. -->
       <dependency>
         <groupId>org.eclipse.collections</groupId>
         <artifactId>eclipse-collections-api</artifactId>
@@ -265,7 +265,7 @@
         <artifactId>jimfs</artifactId>
         <version>${jimfs.version}</version>
       </dependency>
-      <!-- Tests that drive a browser compile against this; what runs them, 200 MB of node, comes only with the profile ui. -->
+      <!-- Browser tests compile against this; only the profile ui adds its driver, 200 MB of Node.js. -->
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
@@ -348,8 +348,9 @@
               <include>**/*IT.java</include>
             </includes>
             <excludedGroups>${kindling.without.long} | ${kindling.without.bench} | ${kindling.without.processes} | ${kindling.without.interop} | ${kindling.without.ui}</excludedGroups>
-            <!-- A story of the lab keeps one core busy, a test over sockets or with processes mostly waits: two classes run at a time, each in a JVM of its own.
-                 Serial collection: two cores have none to spare for a collector beside the tests; it saves a tenth. -->
+            <!-- Two test classes run at a time, each in its own JVM: a lab story keeps one core busy,
+                 and a test with sockets or processes mostly waits.
+                 The serial collector saves a tenth of the time on two cores. -->
             <forkCount>2</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
@@ -366,7 +367,7 @@
           <configuration>
             <archive>
               <manifest>
-                <!-- The version is told from here: by the command, and to other peers. -->
+                <!-- Source of the version that the command prints and that peers announce. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
@@ -460,7 +461,7 @@
   </build>
 
   <profiles>
-    <!-- mvn -Dquick: the inner loop, compiling and testing without the gates. -->
+    <!-- mvn -Dquick: compiles and tests without the static checks. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -472,7 +473,7 @@
         <kindling.target>target/quick</kindling.target>
       </properties>
     </profile>
-    <!-- mvn: every gate. -->
+    <!-- The default build: all static checks. -->
     <profile>
       <id>gates</id>
       <activation>
@@ -485,7 +486,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Error Prone looks inside javac; .mvn/jvm.config lets it. -->
+              <!-- Error Prone uses internals of javac, which .mvn/jvm.config exports. -->
               <showWarnings>true</showWarnings>
               <!-- Lets Error Prone compare arguments with the parameter names of compiled classes too. -->
               <parameters>true</parameters>
@@ -522,7 +523,7 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <!-- Tests hand null to our own doors on purpose: Error Prone looks at them, NullAway does not. -->
+                  <!-- Tests pass null on purpose, so Error Prone checks them and NullAway does not. -->
                   <compilerArgs combine.children="append">
                     <arg>-Xlint:all,-processing,-try</arg>
                     <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF</arg>
@@ -560,7 +561,7 @@
                     <bundledSignature>jdk-deprecated</bundledSignature>
                     <bundledSignature>jdk-non-portable</bundledSignature>
                   </bundledSignatures>
-                  <!-- Generated code is not ours to reword. -->
+                  <!-- Generated code is not checked. -->
                   <excludes>
                     <exclude>org/kindling/protocol/schema/**</exclude>
                   </excludes>
@@ -576,7 +577,7 @@
                   <bundledSignatures>
                     <bundledSignature>jdk-system-out</bundledSignature>
                   </bundledSignatures>
-                  <!-- Only the command line talks to a person. -->
+                  <!-- Only the command line may write to stdout and stderr. -->
                   <excludes>
                     <exclude>org/kindling/cli/**</exclude>
                   </excludes>
@@ -605,7 +606,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Pcoverage: target/site/jacoco of each module shows what the tests run through; a tenth slower. -->
+    <!-- mvn verify -Pcoverage: target/site/jacoco of each module shows the coverage; a tenth slower. -->
     <profile>
       <id>coverage</id>
       <build>
@@ -632,7 +633,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What newer Javas want said aloud: netty and the Amazon provider load native code. -->
+    <!-- Newer Java versions need these options because Netty and the Amazon provider load native code. -->
     <profile>
       <id>newer-jvm</id>
       <activation>
@@ -664,7 +665,7 @@
         <kindling.without.bench>nothing</kindling.without.bench>
       </properties>
     </profile>
-    <!-- Long stories of several real processes or of a whole cluster, for which the default build has no time. -->
+    <!-- Tests with several processes or a whole cluster, which take too long for the default build. -->
     <profile>
       <id>processes</id>
       <properties>

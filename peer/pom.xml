@@ -32,7 +32,7 @@
       <artifactId>vertx-web</artifactId>
     </dependency>
     <dependency>
-      <!-- Only the annotations Vert.x wears; without them javac warns on every one. -->
+      <!-- Annotations used by Vert.x; without them javac prints a warning for each. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-codegen-api</artifactId>
       <scope>provided</scope>
@@ -72,7 +72,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- Reads openapi.yaml for the test that holds every answer against it. -->
+      <!-- Reads openapi.yaml for the tests that compare every answer with it. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
       <scope>test</scope>
@@ -97,7 +97,7 @@
 
   <profiles>
     <profile>
-      <!-- What the tracker's tests share with these is not there where no tests are built, as by the launcher. -->
+      <!-- Test classes of the tracker, which do not exist in a build without tests, such as the launcher's. -->
       <id>tests</id>
       <activation>
         <property>

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
 /**
- * Threat T3 with processes: attackers with ten addresses per honest address, in as many network groups, flood the
+ * An eclipse with processes: attackers with ten addresses per honest address, in as many network groups, flood the
  * address book of one peer, which is killed and restarted repeatedly.
  */
 @Tag("long")

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
 /**
- * Threat T1 with processes: attackers hold ten links per honest link, from as many network groups, and forward nothing
- * they receive.
+ * A Sybil attack with processes: attackers hold ten links per honest link, from as many network groups, and forward
+ * nothing they receive.
  */
 @Tag("long")
 final class SybilsSwallowIT {

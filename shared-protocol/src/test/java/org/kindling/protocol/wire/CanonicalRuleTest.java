@@ -20,10 +20,7 @@ import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.message.Message;
 
-/**
- * Every value has exactly one encoding: all other bytes that protobuf would accept for it are refused (reliability
- * T20).
- */
+/** Every value has exactly one encoding: all other bytes that protobuf would accept for it are refused. */
 class CanonicalRuleTest {
     private static final Set<Fault> NAMED = EnumSet.of(
             Fault.UNREADABLE,

@@ -119,7 +119,7 @@ class MessageReaderTest {
                         .addAllOthers(Collections.nCopies(9, IdentityCodec.toSchema(Samples.record(1))))));
     }
 
-    /** Reliability T27: a parser would allocate twenty to a hundred times the length of each of these. */
+    /** A parser would allocate twenty to a hundred times the length of each of these. */
     @Test
     void manyEmptyItemsAreRefusedBeforeParsing() {
         byte[] nothing = new byte[1_000_000];

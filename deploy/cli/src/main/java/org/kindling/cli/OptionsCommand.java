@@ -45,7 +45,7 @@ final class OptionsCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Option(names = "--markdown", description = "Print the table in Markdown, as in docs/configuration.md.")
+    @Option(names = "--markdown", description = "Print the table in Markdown.")
     private boolean isMarkdown;
 
     @Mixin

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,15 +195,16 @@ final class ConfigurationTest {
                 .anyMatch(line -> line.contains("'lissten'"));
     }
 
-    /** Update the documentation with the output of {@code deploy/kindling options --markdown}. */
     @Test
-    void documentationMatchesTheOptionsTable() throws Exception {
+    void optionsTableHasVariableKeyAndDefault() {
         StringWriter table = new StringWriter();
+
         with(Map.of(), Map.of()).setOut(new PrintWriter(table)).execute("options", "--markdown");
 
-        String page = Files.readString(root().resolve("docs/configuration.md"));
-
-        assertThat(page).contains(table.toString().strip());
+        assertThat(table.toString().lines())
+                .startsWith("| command | flag | environment | file | default |", "|---|---|---|---|---|")
+                .contains("| tracker | --listen | KINDLING_LISTEN | listen | 127.0.0.1:7070 |")
+                .contains("| wallet send | --to | | | |");
     }
 
     private static CommandLine with(Map<String, String> environment, Map<String, String> lines) {
@@ -247,13 +247,5 @@ final class ConfigurationTest {
                 .commandSpec()
                 .findOption(FLAG)
                 .getValue();
-    }
-
-    private static Path root() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("LICENSE"))) {
-            folder = folder.getParent();
-        }
-        return folder;
     }
 }

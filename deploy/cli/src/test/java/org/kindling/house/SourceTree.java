@@ -57,7 +57,7 @@ final class SourceTree {
     }
 
     /** The root of the tree: the nearest parent directory with the settings of the whole build. */
-    private static Path root() {
+    static Path root() {
         Path folder = Path.of("").toAbsolutePath();
         while (!Files.isDirectory(folder.resolve(".mvn"))) {
             folder = folder.getParent();

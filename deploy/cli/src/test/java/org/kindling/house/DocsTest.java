@@ -26,9 +26,9 @@ final class DocsTest {
 
     private static final Pattern PAGE_IN_SOURCE = Pattern.compile("\\b(docs/[\\w/-]+\\.md)#?([\\w-]*)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
-    /** Groups: a class, after its package or directory if that is given, and possibly a member. */
+    /** Groups: the end of a package or directory, which may be empty; a class; possibly a member. */
     private static final Pattern JAVA_NAME =
-            Pattern.compile("`(?:[a-z]+[./])*([A-Z][a-z]\\w*)(?:[.#](\\w+))?(?:\\(\\))?`");
+            Pattern.compile("`((?:[a-z]+[./])*)([A-Z][a-z]\\w*)(?:[.#](\\w+))?(?:\\(\\))?`");
 
     /** Names that look like classes, but are options of the JVM, classes of the JDK or protobuf messages. */
     private static final Set<String> OTHER_NAMES =
@@ -69,17 +69,19 @@ final class DocsTest {
 
     @Test
     void everyClassAndConstantExists() {
-        Map<String, List<String>> sources = new HashMap<>();
+        Map<String, List<SourceFile>> sources = new HashMap<>();
         TREE.stream()
                 .filter(SourceFile::isJava)
                 .forEach(file -> file.outline()
                         .types()
                         .forEach(type -> sources.computeIfAbsent(type.name(), name -> new ArrayList<>())
-                                .add(file.text())));
+                                .add(file)));
 
         assertThat(inPages(page -> unknownNames(page, sources))).isEmpty();
-        assertThat(unknownNames(new SourceFile("a.md", "`GoneClass` `Limits.GONE` `Limits.standard()`"), sources))
-                .hasSize(2);
+        assertThat(unknownNames(
+                        new SourceFile("a.md", "`GoneClass` `Limits.GONE` `core.Limits` `boundary.Limits.standard()`"),
+                        sources))
+                .hasSize(3);
     }
 
     @Test
@@ -141,16 +143,20 @@ final class DocsTest {
     }
 
     /** A single capitalised word, such as the name of an HTTP header, is not taken for a class. */
-    private static List<String> unknownNames(SourceFile page, Map<String, List<String>> sources) {
+    private static List<String> unknownNames(SourceFile page, Map<String, List<SourceFile>> sources) {
         return JAVA_NAME
                 .matcher(prose(page))
                 .results()
-                .filter(name -> name.group(2) != null || name.group(1).matches(".*[a-z][A-Z].*"))
-                .filter(name -> !OTHER_NAMES.contains(name.group(1)))
-                .filter(name -> sources.getOrDefault(name.group(1), List.of()).stream()
-                        .noneMatch(source -> name.group(2) == null || source.contains(name.group(2))))
+                .filter(name -> !name.group().matches("`[A-Z][a-z0-9]*`") && !OTHER_NAMES.contains(name.group(2)))
+                .filter(name -> sources.getOrDefault(name.group(2), List.of()).stream()
+                        .noneMatch(source -> declares(source, name)))
                 .map(MatchResult::group)
                 .toList();
+    }
+
+    private static boolean declares(SourceFile source, MatchResult name) {
+        return (source.folder() + "/").endsWith(name.group(1).replace('.', '/'))
+                && (name.group(3) == null || source.text().contains(name.group(3)));
     }
 
     /** Rows of tables and pictures cannot be wrapped. */

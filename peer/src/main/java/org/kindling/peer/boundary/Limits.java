@@ -143,33 +143,10 @@ public record Limits(
             int recordsInCheckMax) {
         /** The same limits with another dial time-out and another target for tried peers. */
         public Discovery calling(long timeoutMillis, int triedEnough) {
-            return new Discovery(
-                    newBuckets,
-                    newBucketsPerSource,
-                    triedBuckets,
-                    triedBucketsPerGroup,
-                    bucketSlots,
-                    triedEnough,
-                    feelerMillis,
-                    contestsMax,
-                    hintsMax,
-                    manualMax,
-                    rememberedMax,
-                    anchors,
-                    timeoutMillis,
-                    retryMillisMin,
-                    retryMillisMax,
-                    dialsAtOnce,
-                    repairWindowMillis,
-                    repairDials,
-                    repairDialTimeoutMillis,
-                    announceMillis,
-                    trackerPatienceMillis,
-                    exchangeMillis,
-                    recordLifetimeMillis,
-                    bookSaveMillis,
-                    recordsCheckedAtOnce,
-                    recordsInCheckMax);
+            return with(to -> {
+                to.dialTimeoutMillis = timeoutMillis;
+                to.triedWanted = triedEnough;
+            });
         }
 
         /** Upper bound of peers known by node id: the capacity of both tables plus manual peers. */
@@ -180,6 +157,69 @@ public record Limits(
         /** Capacity of the table of peers that have answered a dial. */
         public int triedMax() {
             return triedBuckets * bucketSlots;
+        }
+
+        /** A copy with some limits changed. */
+        public Discovery with(Consumer<Discovery.Changes> change) {
+            Discovery.Changes to = new Discovery.Changes();
+            change.accept(to);
+            return new Discovery(
+                    to.newBuckets,
+                    to.newBucketsPerSource,
+                    to.triedBuckets,
+                    to.triedBucketsPerGroup,
+                    to.bucketSlots,
+                    to.triedWanted,
+                    to.feelerMillis,
+                    to.contestsMax,
+                    to.hintsMax,
+                    to.manualMax,
+                    to.rememberedMax,
+                    to.anchors,
+                    to.dialTimeoutMillis,
+                    to.retryMillisMin,
+                    to.retryMillisMax,
+                    to.dialsAtOnce,
+                    to.repairWindowMillis,
+                    to.repairDials,
+                    to.repairDialTimeoutMillis,
+                    to.announceMillis,
+                    to.trackerPatienceMillis,
+                    to.exchangeMillis,
+                    to.recordLifetimeMillis,
+                    to.bookSaveMillis,
+                    to.recordsCheckedAtOnce,
+                    to.recordsInCheckMax);
+        }
+
+        /** The components by name; each starts with the value of this record. */
+        public final class Changes {
+            public int newBuckets = Discovery.this.newBuckets;
+            public int newBucketsPerSource = Discovery.this.newBucketsPerSource;
+            public int triedBuckets = Discovery.this.triedBuckets;
+            public int triedBucketsPerGroup = Discovery.this.triedBucketsPerGroup;
+            public int bucketSlots = Discovery.this.bucketSlots;
+            public int triedWanted = Discovery.this.triedWanted;
+            public long feelerMillis = Discovery.this.feelerMillis;
+            public int contestsMax = Discovery.this.contestsMax;
+            public int hintsMax = Discovery.this.hintsMax;
+            public int manualMax = Discovery.this.manualMax;
+            public int rememberedMax = Discovery.this.rememberedMax;
+            public int anchors = Discovery.this.anchors;
+            public long dialTimeoutMillis = Discovery.this.dialTimeoutMillis;
+            public long retryMillisMin = Discovery.this.retryMillisMin;
+            public long retryMillisMax = Discovery.this.retryMillisMax;
+            public int dialsAtOnce = Discovery.this.dialsAtOnce;
+            public long repairWindowMillis = Discovery.this.repairWindowMillis;
+            public int repairDials = Discovery.this.repairDials;
+            public long repairDialTimeoutMillis = Discovery.this.repairDialTimeoutMillis;
+            public long announceMillis = Discovery.this.announceMillis;
+            public long trackerPatienceMillis = Discovery.this.trackerPatienceMillis;
+            public long exchangeMillis = Discovery.this.exchangeMillis;
+            public long recordLifetimeMillis = Discovery.this.recordLifetimeMillis;
+            public long bookSaveMillis = Discovery.this.bookSaveMillis;
+            public int recordsCheckedAtOnce = Discovery.this.recordsCheckedAtOnce;
+            public int recordsInCheckMax = Discovery.this.recordsInCheckMax;
         }
     }
 
@@ -195,7 +235,25 @@ public record Limits(
      * @param listedMost linked peers that a stand-in lists in addition to those that announce
      */
     public record StandIn(
-            int drawnMost, int silentIntervals, long knownMillis, int epochBlocks, int depthBlocks, int listedMost) {}
+            int drawnMost, int silentIntervals, long knownMillis, int epochBlocks, int depthBlocks, int listedMost) {
+        /** A copy with some limits changed. */
+        public StandIn with(Consumer<StandIn.Changes> change) {
+            StandIn.Changes to = new StandIn.Changes();
+            change.accept(to);
+            return new StandIn(
+                    to.drawnMost, to.silentIntervals, to.knownMillis, to.epochBlocks, to.depthBlocks, to.listedMost);
+        }
+
+        /** The components by name; each starts with the value of this record. */
+        public final class Changes {
+            public int drawnMost = StandIn.this.drawnMost;
+            public int silentIntervals = StandIn.this.silentIntervals;
+            public long knownMillis = StandIn.this.knownMillis;
+            public int epochBlocks = StandIn.this.epochBlocks;
+            public int depthBlocks = StandIn.this.depthBlocks;
+            public int listedMost = StandIn.this.listedMost;
+        }
+    }
 
     public record Gossip(
             int meshTarget,
@@ -211,7 +269,46 @@ public record Limits(
             int dontWantBytes,
             long pruneBackoffMillis,
             long compactTimeoutMillis,
-            int compactWaitingMax) {}
+            int compactWaitingMax) {
+        /** A copy with some limits changed. */
+        public Gossip with(Consumer<Gossip.Changes> change) {
+            Gossip.Changes to = new Gossip.Changes();
+            change.accept(to);
+            return new Gossip(
+                    to.meshTarget,
+                    to.meshMin,
+                    to.meshMax,
+                    to.meshOutboundMin,
+                    to.heartbeatMillis,
+                    to.lazyPeers,
+                    to.historyHeartbeats,
+                    to.seenMax,
+                    to.wantedPerLink,
+                    to.wantTimeoutMillis,
+                    to.dontWantBytes,
+                    to.pruneBackoffMillis,
+                    to.compactTimeoutMillis,
+                    to.compactWaitingMax);
+        }
+
+        /** The components by name; each starts with the value of this record. */
+        public final class Changes {
+            public int meshTarget = Gossip.this.meshTarget;
+            public int meshMin = Gossip.this.meshMin;
+            public int meshMax = Gossip.this.meshMax;
+            public int meshOutboundMin = Gossip.this.meshOutboundMin;
+            public long heartbeatMillis = Gossip.this.heartbeatMillis;
+            public int lazyPeers = Gossip.this.lazyPeers;
+            public int historyHeartbeats = Gossip.this.historyHeartbeats;
+            public int seenMax = Gossip.this.seenMax;
+            public int wantedPerLink = Gossip.this.wantedPerLink;
+            public long wantTimeoutMillis = Gossip.this.wantTimeoutMillis;
+            public int dontWantBytes = Gossip.this.dontWantBytes;
+            public long pruneBackoffMillis = Gossip.this.pruneBackoffMillis;
+            public long compactTimeoutMillis = Gossip.this.compactTimeoutMillis;
+            public int compactWaitingMax = Gossip.this.compactWaitingMax;
+        }
+    }
 
     public record Mempool(
             long bytesMax,
@@ -224,6 +321,31 @@ public record Limits(
         /** The lowest fee that replaces a waiting transaction with this fee. */
         public long replacementFee(long fee) {
             return Math.max(fee + 1, fee + fee / 100 * replacementPercent + fee % 100 * replacementPercent / 100);
+        }
+
+        /** A copy with some limits changed. */
+        public Mempool with(Consumer<Mempool.Changes> change) {
+            Mempool.Changes to = new Mempool.Changes();
+            change.accept(to);
+            return new Mempool(
+                    to.bytesMax,
+                    to.transactionsMax,
+                    to.perSenderMax,
+                    to.replacementPercent,
+                    to.nonceAheadMax,
+                    to.expiryAheadMax,
+                    to.unverifiedMax);
+        }
+
+        /** The components by name; each starts with the value of this record. */
+        public final class Changes {
+            public long bytesMax = Mempool.this.bytesMax;
+            public int transactionsMax = Mempool.this.transactionsMax;
+            public int perSenderMax = Mempool.this.perSenderMax;
+            public int replacementPercent = Mempool.this.replacementPercent;
+            public int nonceAheadMax = Mempool.this.nonceAheadMax;
+            public int expiryAheadMax = Mempool.this.expiryAheadMax;
+            public int unverifiedMax = Mempool.this.unverifiedMax;
         }
     }
 
@@ -475,5 +597,17 @@ public record Limits(
 
     public Limits withMining(Mining other) {
         return new Limits(links, discovery, standIn, gossip, mempool, chain, sync, other);
+    }
+
+    public Limits withStandIn(StandIn other) {
+        return new Limits(links, discovery, other, gossip, mempool, chain, sync, mining);
+    }
+
+    public Limits withGossip(Gossip other) {
+        return new Limits(links, discovery, standIn, other, mempool, chain, sync, mining);
+    }
+
+    public Limits withSync(Sync other) {
+        return new Limits(links, discovery, standIn, gossip, mempool, chain, other, mining);
     }
 }

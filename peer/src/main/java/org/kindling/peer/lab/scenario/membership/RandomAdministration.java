@@ -64,16 +64,8 @@ public final class RandomAdministration extends Scenario {
 
     @Override
     public Limits limits() {
-        Limits.Mempool usual = Limits.standard().mempool();
-        return Limits.standard()
-                .withMempool(new Limits.Mempool(
-                        usual.bytesMax(),
-                        Club.MEMPOOL_MAX,
-                        usual.perSenderMax(),
-                        usual.replacementPercent(),
-                        usual.nonceAheadMax(),
-                        usual.expiryAheadMax(),
-                        usual.unverifiedMax()));
+        Limits usual = Limits.standard();
+        return usual.withMempool(usual.mempool().with(to -> to.transactionsMax = Club.MEMPOOL_MAX));
     }
 
     @Override

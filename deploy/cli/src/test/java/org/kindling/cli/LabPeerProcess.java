@@ -108,7 +108,7 @@ final class LabPeerProcess {
     /** Starts to listen, then starts the lab peer. */
     Future<Integer> begin(Actor player) {
         actor = player;
-        return transport.listen(endpoint.host(), endpoint.port()).onSuccess(port -> handle(new Event.Woke()));
+        return transport.listen(endpoint.host(), endpoint.port()).onSuccess(port -> handle(new Event.TimerFired()));
     }
 
     /** Passes an event to the lab peer. */
@@ -123,7 +123,7 @@ final class LabPeerProcess {
         }
         if (step.wakeAt().isBefore(Instant.MAX)) {
             long delay = Math.max(1, Duration.between(now, step.wakeAt()).toMillis());
-            timer = context.owner().setTimer(delay, rung -> handle(new Event.Woke()));
+            timer = context.owner().setTimer(delay, rung -> handle(new Event.TimerFired()));
         }
     }
 

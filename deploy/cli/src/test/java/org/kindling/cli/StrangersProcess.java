@@ -75,7 +75,7 @@ final class StrangersProcess {
                 handshakes.incrementAndGet();
                 transport.send(connected.link(), new Message.GetSpec());
                 transport.flush();
-            } else if (event instanceof Event.Heard) {
+            } else if (event instanceof Event.MessageReceived) {
                 answers.incrementAndGet();
             }
         }

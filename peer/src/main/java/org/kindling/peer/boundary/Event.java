@@ -14,10 +14,10 @@ import org.kindling.protocol.message.Message;
 /** An input to a peer. */
 public sealed interface Event {
     /** The requested wake-up time has come; also the first event after start. */
-    record Woke() implements Event {
+    record TimerFired() implements Event {
         @Override
         public void visit(Cases cases) {
-            cases.woke(this);
+            cases.timerFired(this);
         }
     }
 
@@ -51,18 +51,18 @@ public sealed interface Event {
     }
 
     /** @param sizeBytes frame length, for rate limits */
-    record Heard(LinkId link, Message message, int sizeBytes) implements Event {
+    record MessageReceived(LinkId link, Message message, int sizeBytes) implements Event {
         @Override
         public void visit(Cases cases) {
-            cases.heard(this);
+            cases.messageReceived(this);
         }
     }
 
     /** Received bytes that do not decode to a message. */
-    record Misheard(LinkId link, Fault fault) implements Event {
+    record DecodeFailed(LinkId link, Fault fault) implements Event {
         @Override
         public void visit(Cases cases) {
-            cases.misheard(this);
+            cases.decodeFailed(this);
         }
     }
 
@@ -201,7 +201,7 @@ public sealed interface Event {
 
     /** One method per kind of event, so that a missing kind does not compile. */
     interface Cases {
-        void woke(Woke event);
+        void timerFired(TimerFired event);
 
         void connected(Connected event);
 
@@ -209,9 +209,9 @@ public sealed interface Event {
 
         void dialFailed(DialFailed event);
 
-        void heard(Heard event);
+        void messageReceived(MessageReceived event);
 
-        void misheard(Misheard event);
+        void decodeFailed(DecodeFailed event);
 
         void trackerAnswered(TrackerAnswered event);
 

@@ -30,7 +30,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
     // ------------------------------------------------------------------ time and operator
 
     @Override
-    public void woke(Event.Woke event) {}
+    public void timerFired(Event.TimerFired event) {}
 
     @Override
     public void clockJumped(Event.ClockJumped event) {
@@ -122,7 +122,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
     }
 
     @Override
-    public void heard(Event.Heard event) {
+    public void messageReceived(Event.MessageReceived event) {
         LinkId link = event.link();
         if (handlers.links.closeStranger(link, event.message(), nowMillis)) {
             return;
@@ -140,7 +140,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
     }
 
     @Override
-    public void misheard(Event.Misheard event) {
+    public void decodeFailed(Event.DecodeFailed event) {
         penalise(event.link(), Optional.of(event.fault()));
     }
 

@@ -77,7 +77,7 @@ final class CoreLoop {
     /** Starts the core; events already in the mailbox follow its first event. */
     void start(Peer core) {
         peer = core;
-        take(new Event.Woke());
+        take(new Event.TimerFired());
         mailbox.open();
     }
 
@@ -98,7 +98,7 @@ final class CoreLoop {
             return Future.succeededFuture(question.apply(view));
         }
         Promise<Void> woken = Promise.promise();
-        put(new Event.Woke(), woken);
+        put(new Event.TimerFired(), woken);
         return woken.future().map(done -> question.apply(view()));
     }
 
@@ -172,7 +172,7 @@ final class CoreLoop {
         boolean hasJumped = clock.hasJumped();
         if (isDue || hasJumped) {
             wakeAt = Instant.MAX;
-            mailbox.put(new Event.Woke(), System.nanoTime() - (hasJumped ? 0 : lateNanos));
+            mailbox.put(new Event.TimerFired(), System.nanoTime() - (hasJumped ? 0 : lateNanos));
         }
         setTimer();
     }

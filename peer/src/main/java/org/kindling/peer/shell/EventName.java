@@ -10,7 +10,7 @@ final class EventName {
 
     static String of(Event event) {
         String kind = event.getClass().getSimpleName();
-        if (event instanceof Event.Heard heard) {
+        if (event instanceof Event.MessageReceived heard) {
             return kind + " " + heard.message().getClass().getSimpleName() + " " + link(heard.link());
         }
         if (event instanceof Event.Connected connected) {

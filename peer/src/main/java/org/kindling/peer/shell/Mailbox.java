@@ -76,8 +76,9 @@ final class Mailbox {
         if (isClosed) {
             return;
         }
-        boolean isHigh = isUrgent(event) && !(event instanceof Event.Heard news && barriers.containsKey(news.link()));
-        if (event instanceof Event.Heard heard) {
+        boolean isHigh =
+                isUrgent(event) && !(event instanceof Event.MessageReceived news && barriers.containsKey(news.link()));
+        if (event instanceof Event.MessageReceived heard) {
             int max = isGossip(heard.message()) ? limits.gossipWaitingMax() : limits.heardWaitingMax();
             if ((isHigh ? urgentHeardWaiting : otherHeardWaiting) >= max) {
                 dropped.incrementAndGet();
@@ -103,7 +104,8 @@ final class Mailbox {
         if (event instanceof Event.Connected connected) {
             return Optional.of(connected.link());
         }
-        return event instanceof Event.Heard heard && (heard.message() instanceof Message.Hello || isUrgent(heard))
+        return event instanceof Event.MessageReceived heard
+                        && (heard.message() instanceof Message.Hello || isUrgent(heard))
                 ? Optional.of(heard.link())
                 : Optional.empty();
     }
@@ -141,7 +143,7 @@ final class Mailbox {
 
     private void take(Waiting next) {
         Event event = next.event();
-        if (event instanceof Event.Heard) {
+        if (event instanceof Event.MessageReceived) {
             countHeard(next.isHigh(), -1);
         }
         if (!next.isHigh()) {
@@ -171,7 +173,7 @@ final class Mailbox {
     }
 
     private static boolean isUrgent(Event event) {
-        if (event instanceof Event.Heard heard) {
+        if (event instanceof Event.MessageReceived heard) {
             return isUrgent(heard.message());
         }
         return event instanceof Event.Computed computed && computed.result().isOfChain()

@@ -408,7 +408,7 @@ public final class PeerNode implements PeerAccess {
     }
 
     private void workThrew(Throwable bug) {
-        context.runOnContext(here -> breakDown(new Event.Woke(), bug));
+        context.runOnContext(here -> breakDown(new Event.TimerFired(), bug));
     }
 
     private void breakDown(Event event, Throwable bug) {

@@ -250,17 +250,17 @@ public final class SpecFetcher {
         private void handle(Event event) {
             if (event instanceof Event.Connected connected) {
                 greet(connected);
-            } else if (event instanceof Event.Heard heard && heard.message() instanceof Message.Knock) {
+            } else if (event instanceof Event.MessageReceived heard && heard.message() instanceof Message.Knock) {
                 transport.send(heard.link(), new Message.GetSpec());
                 transport.flush();
-            } else if (event instanceof Event.Heard heard && heard.message() instanceof Message.Spec answer) {
+            } else if (event instanceof Event.MessageReceived heard && heard.message() instanceof Message.Spec answer) {
                 accept(heard.link(), answer.spec());
             } else if (event instanceof Event.DialFailed failed) {
                 ended(failed.link(), failed.reason());
             } else if (event instanceof Event.Disconnected closed) {
                 ended(closed.link(), closed.reason());
-            } else if (event instanceof Event.Misheard misheard) {
-                close(misheard.link(), misheard.fault().text());
+            } else if (event instanceof Event.DecodeFailed undecodable) {
+                close(undecodable.link(), undecodable.fault().text());
             }
         }
 

@@ -111,7 +111,7 @@ public final class IsolatedPeer {
     }
 
     public void hear(LinkId link, Message message) {
-        step(new Event.Heard(link, message, 300));
+        step(new Event.MessageReceived(link, message, 300));
     }
 
     public List<Message> sent() {

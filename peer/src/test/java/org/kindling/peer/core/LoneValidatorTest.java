@@ -96,7 +96,7 @@ final class LoneValidatorTest {
         while (now < end) {
             boolean isWritten = !disk.isEmpty() && disk.getFirst().atMillis() <= wakeAt;
             now = Math.max(now, isWritten ? disk.getFirst().atMillis() : wakeAt);
-            step(isWritten ? new Event.Persisted(disk.removeFirst().token()) : new Event.Woke());
+            step(isWritten ? new Event.Persisted(disk.removeFirst().token()) : new Event.TimerFired());
         }
     }
 

@@ -167,7 +167,7 @@ public final class PeerFixture {
 
     /** Runs the first step and completes its disk writes. */
     public PeerFixture started() {
-        step(new Event.Woke());
+        step(new Event.TimerFired());
         serve();
         actions.clear();
         return this;
@@ -240,12 +240,12 @@ public final class PeerFixture {
     }
 
     void hear(LinkId link, Message message, int sizeBytes) {
-        step(new Event.Heard(link, message, sizeBytes));
+        step(new Event.MessageReceived(link, message, sizeBytes));
     }
 
     public void pass(long millis) {
         now += millis;
-        step(new Event.Woke());
+        step(new Event.TimerFired());
     }
 
     public Message.Hello hello(LinkId link) {

@@ -93,13 +93,13 @@ class PeerTest {
     }
 
     private void start() {
-        step(new Event.Woke());
+        step(new Event.TimerFired());
         serve();
     }
 
     private void linked() {
         step(new Event.Connected(LINK, STRANGER.publicKey(), new Endpoint("10.0.0.2", 4000), now));
-        step(new Event.Heard(LINK, hello(), 300));
+        step(new Event.MessageReceived(LINK, hello(), 300));
         serve();
         actions.clear();
     }
@@ -181,7 +181,7 @@ class PeerTest {
         computeOnly();
         refuseWrites();
         now += 9_000;
-        step(new Event.Woke());
+        step(new Event.TimerFired());
         serve();
 
         step(new Event.Submitted(new Token(778), payment()));
@@ -203,7 +203,7 @@ class PeerTest {
         int attempts = 0;
         for (int second = 1; second <= 60; second++) {
             now += 1_000;
-            step(new Event.Woke());
+            step(new Event.TimerFired());
             attempts += refuseWrites();
         }
 
@@ -225,7 +225,7 @@ class PeerTest {
 
     @Test
     void noRecordIsSentBeforeItsSequenceIsPersisted() {
-        step(new Event.Woke());
+        step(new Event.TimerFired());
         step(new Event.Connected(LINK, STRANGER.publicKey(), new Endpoint("10.0.0.2", 4000), now));
         List<Message> early = sent();
 
@@ -241,7 +241,7 @@ class PeerTest {
         linked();
         Transaction forged = new Transaction(payment().body(), BlockFixture.BOB.sign(Hash.ZERO));
 
-        step(new Event.Heard(LINK, new Message.Transactions(List.of(forged)), 300));
+        step(new Event.MessageReceived(LINK, new Message.Transactions(List.of(forged)), 300));
         serve();
 
         assertThat(facts()).contains(new Fact.PeerPenalised(peerOf(STRANGER), Fault.TRANSACTION_FORGED));
@@ -263,7 +263,7 @@ class PeerTest {
                         body.network(), body.branch(), body.sender(), 0, body.fee(), Height.GENESIS, body.payload())
                 .sign(BlockFixture.ALICE);
 
-        step(new Event.Heard(LINK, new Message.Transactions(List.of(expired)), 300));
+        step(new Event.MessageReceived(LINK, new Message.Transactions(List.of(expired)), 300));
         serve();
 
         assertThat(facts()).noneMatch(Fact.PeerPenalised.class::isInstance);
@@ -276,7 +276,7 @@ class PeerTest {
         linked();
         Transaction ahead = BlockFixture.pay(BlockFixture.ALICE, 1_000_000, BlockFixture.BOB, 5);
 
-        step(new Event.Heard(LINK, new Message.Transactions(List.of(ahead)), 300));
+        step(new Event.MessageReceived(LINK, new Message.Transactions(List.of(ahead)), 300));
         serve();
 
         assertThat(facts()).noneMatch(Fact.PeerPenalised.class::isInstance);
@@ -288,9 +288,9 @@ class PeerTest {
         start();
         linked();
 
-        step(new Event.Misheard(LINK, Fault.NOT_CANONICAL));
+        step(new Event.DecodeFailed(LINK, Fault.NOT_CANONICAL));
         actions.clear();
-        step(new Event.Heard(LINK, new Message.Ping(1), 20));
+        step(new Event.MessageReceived(LINK, new Message.Ping(1), 20));
 
         assertThat(peer.view().links()).isEmpty();
         assertThat(sent()).isEmpty();
@@ -311,7 +311,7 @@ class PeerTest {
     void decreasingTimeBreaksAnInvariant() {
         start();
 
-        assertThatThrownBy(() -> peer.step(Instant.ofEpochMilli(BIRTH - 1), new Event.Woke()))
+        assertThatThrownBy(() -> peer.step(Instant.ofEpochMilli(BIRTH - 1), new Event.TimerFired()))
                 .isInstanceOf(InvariantBroken.class);
     }
 

@@ -46,11 +46,11 @@ final class CoreLoopTest {
     void aStepThatThrowsIsReportedAndIsTheLast() {
         loop.start(peer());
 
-        assertThat(breakdowns).containsExactly("Woke: the disk is a figment");
+        assertThat(breakdowns).containsExactly("TimerFired: the disk is a figment");
         assertThat(loop.steps()).isEqualTo(1);
         assertThatThrownBy(loop::view).isInstanceOf(PeerStopped.class);
         Promise<Void> taken = Promise.promise();
-        loop.put(new Event.Woke(), taken);
+        loop.put(new Event.TimerFired(), taken);
         assertThat(taken.future().cause()).isInstanceOf(PeerStopped.class);
     }
 

@@ -60,18 +60,18 @@ final class MailboxTest {
         });
 
         assertThat(last.await(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(taken).filteredOn(Event.Heard.class::isInstance).hasSize(20);
+        assertThat(taken).filteredOn(Event.MessageReceived.class::isInstance).hasSize(20);
         assertThat(taken).filteredOn(Event.Persisted.class::isInstance).hasSize(101);
         assertThat(mailbox.dropped()).isEqualTo(25);
     }
 
     @Test
     void eventsAreProcessedInOrderInBatches() throws Exception {
-        Event end = new Event.Woke();
+        Event end = new Event.TimerFired();
         Mailbox mailbox = mailbox(end);
         List<Event> put = new ArrayList<>();
         for (int i = 0; i < 11; i++) {
-            put.add(new Event.Heard(LINK, new Message.Graft(), i));
+            put.add(new Event.MessageReceived(LINK, new Message.Graft(), i));
         }
         put.add(end);
 
@@ -88,7 +88,7 @@ final class MailboxTest {
 
     @Test
     void blocksAndPingsOvertakeGossipButNeverTheHelloOfTheirLink() throws Exception {
-        Event end = new Event.Woke();
+        Event end = new Event.TimerFired();
         Mailbox mailbox = mailbox(end);
         LinkId newcomer = new LinkId(Direction.INBOUND, 2);
         Event hello = new Event.Connected(
@@ -96,8 +96,8 @@ final class MailboxTest {
         Event gossip = heard(new Message.IHave(List.of()));
         Event news = heard(new Message.Headers(List.of()));
         Event ping = heard(new Message.Ping(1));
-        Event early = new Event.Heard(newcomer, new Message.Headers(List.of()), 10);
-        Event earlyToo = new Event.Heard(newcomer, new Message.Headers(List.of()), 11);
+        Event early = new Event.MessageReceived(newcomer, new Message.Headers(List.of()), 10);
+        Event earlyToo = new Event.MessageReceived(newcomer, new Message.Headers(List.of()), 11);
 
         context.runOnContext(here -> {
             List.of(gossip, hello, early, earlyToo, news, ping, end).forEach(mailbox::put);
@@ -110,7 +110,7 @@ final class MailboxTest {
 
     @Test
     void gossipIsProcessedHoweverManyBlocksWait() throws Exception {
-        Event end = new Event.Woke();
+        Event end = new Event.TimerFired();
         Mailbox mailbox = mailbox(end);
         Event gossip = heard(new Message.IHave(List.of()));
 
@@ -140,7 +140,7 @@ final class MailboxTest {
     }
 
     private static Event heard(Message message) {
-        return new Event.Heard(LINK, message, 10);
+        return new Event.MessageReceived(LINK, message, 10);
     }
 
     private static void repeat(int times, Runnable deed) {

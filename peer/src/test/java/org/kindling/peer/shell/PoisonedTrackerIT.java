@@ -29,7 +29,7 @@ import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 
 /**
- * Threat T4 with real sockets: the only tracker lists only peers that do not exist, half of them with false signatures.
+ * With real sockets: the only tracker lists only peers that do not exist, half of them with false signatures.
  */
 final class PoisonedTrackerIT {
     private static final KeyPair TRACKER = PeerNetworkFixture.key(100);

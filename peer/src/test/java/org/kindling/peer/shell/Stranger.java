@@ -110,7 +110,7 @@ final class Stranger {
             if (event instanceof Event.Connected connected) {
                 transport.send(connected.link(), message.apply(connected.key()));
                 transport.flush();
-            } else if (event instanceof Event.Heard message) {
+            } else if (event instanceof Event.MessageReceived message) {
                 heard.add(message.message());
             } else {
                 ended.tryComplete(heard);

@@ -473,7 +473,7 @@ final class ComparisonRun {
 
         @Override
         public void stepped(ObservedStep observedStep) {
-            if (isCounting && observedStep.event() instanceof Event.Heard heard) {
+            if (isCounting && observedStep.event() instanceof Event.MessageReceived heard) {
                 messages++;
                 bytes += heard.sizeBytes();
             }

@@ -115,7 +115,7 @@ final class Fingerprint
     // ------------------------------------------------------------------ events
 
     @Override
-    public void woke(Event.Woke event) {
+    public void timerFired(Event.TimerFired event) {
         kind(1);
     }
 
@@ -138,12 +138,12 @@ final class Fingerprint
     }
 
     @Override
-    public void heard(Event.Heard event) {
+    public void messageReceived(Event.MessageReceived event) {
         event.message().fold(kind(5).link(event.link()).kind(0));
     }
 
     @Override
-    public void misheard(Event.Misheard event) {
+    public void decodeFailed(Event.DecodeFailed event) {
         kind(6).link(event.link()).text(event.fault().name());
     }
 

@@ -37,7 +37,7 @@ public final class LabPeer {
     private Duration clockAhead = Duration.ZERO;
     private int incarnation;
     private long lastInbound;
-    private long wokeNanos;
+    private long timerFiredNanos;
     private long wakeNanos;
     private long scheduledWakeNanos = Long.MAX_VALUE;
     private long uplinkFreeNanos;
@@ -131,7 +131,7 @@ public final class LabPeer {
         if (plan.seeds().contains(Seed.DHT)) {
             simulation.hashTable().join(this);
         }
-        deliver(new Event.Woke());
+        deliver(new Event.TimerFired());
     }
 
     /** Stops the peer as a power cut or {@code kill -9} does: nothing more is sent or written, and its links reset. */
@@ -208,7 +208,7 @@ public final class LabPeer {
         }
         wakeNanos = Math.max(
                 simulation.eventQueue().nanosAt(step.wakeAt().minus(clockAhead)),
-                wokeNanos + simulation.timerPauseNanos());
+                timerFiredNanos + simulation.timerPauseNanos());
         scheduleWake();
     }
 
@@ -257,8 +257,8 @@ public final class LabPeer {
         }
         scheduledWakeNanos = Long.MAX_VALUE;
         if (wakeNanos <= simulation.eventQueue().nanos()) {
-            wokeNanos = simulation.eventQueue().nanos();
-            deliver(new Event.Woke());
+            timerFiredNanos = simulation.eventQueue().nanos();
+            deliver(new Event.TimerFired());
         } else {
             scheduleWake();
         }

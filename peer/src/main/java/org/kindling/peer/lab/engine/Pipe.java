@@ -63,7 +63,7 @@ final class Pipe {
             return;
         }
         if (frame instanceof Frame.Content content) {
-            to.owner().deliver(new Event.Heard(to.id(), content.message(), content.sizeBytes()));
+            to.owner().deliver(new Event.MessageReceived(to.id(), content.message(), content.sizeBytes()));
         } else if (frame instanceof Frame.Close close) {
             to.markClosed();
             to.owner().deliver(new Event.Disconnected(to.id(), close.reason()));

@@ -76,7 +76,7 @@ public final class LyingPeer implements Actor {
     @Override
     public Step step(Instant now, Event event) {
         List<Action> actions = new ArrayList<>();
-        if (!(event instanceof Event.Woke) || !now.isBefore(innerWakeAt)) {
+        if (!(event instanceof Event.TimerFired) || !now.isBefore(innerWakeAt)) {
             Step honest = inner.step(now, event);
             innerWakeAt = honest.wakeAt();
             honest.actions().forEach(action -> actions.add(tampered(action)));
@@ -91,7 +91,7 @@ public final class LyingPeer implements Actor {
 
     /** Tracks the settled links and the newest honest block. */
     private void track(Event event, List<Action> actions) {
-        if (event instanceof Event.Heard heard) {
+        if (event instanceof Event.MessageReceived heard) {
             if (heard.message() instanceof Message.Hello) {
                 settledLinks.add(heard.link());
             } else if (heard.message() instanceof Message.CompactBlock compact) {

@@ -99,7 +99,7 @@ public final class SilentPeer implements Actor {
     @Override
     public Step step(Instant now, Event event) {
         List<Action> actions = new ArrayList<>();
-        if (event instanceof Event.Heard heard) {
+        if (event instanceof Event.MessageReceived heard) {
             answer(now, heard, actions);
         } else if (event instanceof Event.Disconnected gone) {
             forget(gone.link());
@@ -138,7 +138,7 @@ public final class SilentPeer implements Actor {
         }
     }
 
-    private void answer(Instant now, Event.Heard heard, List<Action> actions) {
+    private void answer(Instant now, Event.MessageReceived heard, List<Action> actions) {
         LinkId link = heard.link();
         Message message = heard.message();
         if (message instanceof Message.Hello hello) {

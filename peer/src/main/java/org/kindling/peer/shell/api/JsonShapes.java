@@ -344,19 +344,19 @@ final class JsonShapes {
         return shape;
     }
 
-    JsonObject standing(TransactionStanding.Standing standing) {
-        if (standing instanceof TransactionStanding.Standing.Pending pending) {
+    JsonObject status(TransactionLookup.Status status) {
+        if (status instanceof TransactionLookup.Status.Pending pending) {
             return DelayShape.on(transaction(pending.transaction()).put("status", "pending"), pending.delay());
         }
-        if (standing instanceof TransactionStanding.Standing.InBlock settled) {
-            TransactionStanding.Place place = settled.place();
+        if (status instanceof TransactionLookup.Status.InBlock settled) {
+            TransactionLookup.Place place = settled.place();
             return place.confirmationLabel()
                     .on(transaction(settled.transaction())
                             .put("height", place.height().value())
                             .put("block", place.block().hex())
                             .put("time", time(place.timeMillis())));
         }
-        TransactionStanding.Standing.Dropped dropped = (TransactionStanding.Standing.Dropped) standing;
+        TransactionLookup.Status.Dropped dropped = (TransactionLookup.Status.Dropped) status;
         return new JsonObject()
                 .put("id", dropped.id().hex())
                 .put("status", "dropped")

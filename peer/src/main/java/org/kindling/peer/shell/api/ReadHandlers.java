@@ -33,7 +33,7 @@ final class ReadHandlers {
 
     private final PeerAccess peer;
     private final JsonShapes jsonShapes;
-    private final TransactionStanding standing;
+    private final TransactionLookup lookup;
     private final ReferenceSearch references;
     private final FinalityTimes finalityTimes;
 
@@ -41,7 +41,7 @@ final class ReadHandlers {
         this.peer = peer;
         this.finalityTimes = finalityTimes;
         this.jsonShapes = new JsonShapes(peer.spec());
-        this.standing = new TransactionStanding(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
+        this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
         this.references = new ReferenceSearch(peer);
     }
 
@@ -208,15 +208,15 @@ final class ReadHandlers {
         Hash id = Parameters.hash(context, "id", "a transaction id");
         ApiReply.with(
                 context,
-                standing.of(id)
+                lookup.of(id)
                         .map(found -> found.orElseThrow(() -> ApiError.UNKNOWN_TRANSACTION.rejection(id.hex())))
                         .compose(this::described),
                 Function.identity());
     }
 
-    private Future<JsonObject> described(TransactionStanding.Standing found) {
+    private Future<JsonObject> described(TransactionLookup.Status found) {
         return references.of(found).map(reference -> {
-            JsonObject shape = finalityTimes.on(jsonShapes.standing(found));
+            JsonObject shape = finalityTimes.on(jsonShapes.status(found));
             reference.ifPresent(text -> shape.put("reference", text));
             return shape;
         });

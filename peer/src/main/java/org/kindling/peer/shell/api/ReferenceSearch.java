@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.TransactionStanding.Standing;
+import org.kindling.peer.shell.api.TransactionLookup.Status;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -25,8 +25,8 @@ final class ReferenceSearch {
      * Empty if the transaction is no payment, or if its sender does not say what it is for. Fails with
      * {@link ApiError#INDEXING} if a block from that of the payment on cannot be searched.
      */
-    Future<Optional<String>> of(Standing standing) {
-        Optional<Transaction> payment = standing.known().filter(ReferenceSearch::isPayment);
+    Future<Optional<String>> of(Status status) {
+        Optional<Transaction> payment = status.known().filter(ReferenceSearch::isPayment);
         if (payment.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -36,16 +36,16 @@ final class ReferenceSearch {
                                 payment.get().id(), payment.get().sender()))
                 .compose(indexed -> indexed.value().isPresent()
                         ? Future.succeededFuture(indexed.value())
-                        : peer.ask(view -> notIndexed(view, standing, indexed.reach(view))));
+                        : peer.ask(view -> notIndexed(view, status, indexed.reach(view))));
     }
 
-    static Optional<String> notIndexed(PeerView view, Standing payment, Height reach) {
+    static Optional<String> notIndexed(PeerView view, Status payment, Height reach) {
         Optional<String> found = recent(view, payment.known().orElseThrow(), reach);
         long head = view.head().height().value();
         long newestSkipped = head - IndexAnswer.NEWEST_BLOCKS_MAX;
         if (found.isEmpty()
                 && reach.value() < newestSkipped
-                && payment instanceof Standing.InBlock included
+                && payment instanceof Status.InBlock included
                 && included.place().height().value() <= newestSkipped) {
             throw ApiError.INDEXING.rejection(reach.value(), head);
         }

@@ -39,11 +39,11 @@ final class SubmissionRoutes {
     private static final Set<Fault> AFTER_INCLUSION = EnumSet.of(Fault.NONCE_USED, Fault.TRANSACTION_EXPIRED);
 
     private final PeerAccess peer;
-    private final TransactionStanding standing;
+    private final TransactionLookup lookup;
 
     SubmissionRoutes(PeerAccess peer) {
         this.peer = peer;
-        this.standing = new TransactionStanding(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
+        this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
     }
 
     /** What becomes of one transaction. */
@@ -122,8 +122,8 @@ final class SubmissionRoutes {
         if (verdict.refusal().filter(AFTER_INCLUSION::contains).isEmpty()) {
             return Future.succeededFuture(verdict);
         }
-        return standing.of(transaction.id())
-                .map(found -> found.filter(where -> !(where instanceof TransactionStanding.Standing.Dropped))
+        return lookup.of(transaction.id())
+                .map(found -> found.filter(where -> !(where instanceof TransactionLookup.Status.Dropped))
                         .<Verdict>map(where -> Verdict.ALREADY_KNOWN)
                         .orElse(verdict));
     }

@@ -83,7 +83,7 @@ final class LinkSocket {
         Optional<Fault> fault = reader.feed(ByteBuffer.wrap(chunk.getBytes()), this::decode);
         if (fault.isPresent() && !isClosed) {
             socket.pause();
-            listener.happened(new Event.Misheard(link, fault.get()));
+            listener.happened(new Event.DecodeFailed(link, fault.get()));
         }
     }
 
@@ -93,9 +93,9 @@ final class LinkSocket {
         }
         try {
             int sizeBytes = Frame.HEADER_BYTES + payload.length;
-            listener.happened(new Event.Heard(link, MessageReader.decode(payload), sizeBytes));
+            listener.happened(new Event.MessageReceived(link, MessageReader.decode(payload), sizeBytes));
         } catch (MalformedException malformed) {
-            listener.happened(new Event.Misheard(link, malformed.fault()));
+            listener.happened(new Event.DecodeFailed(link, malformed.fault()));
         }
     }
 
@@ -163,7 +163,7 @@ final class LinkSocket {
      * <p>Rationale: closing a socket that has unread input, or that receives more, resets the connection, and a reset
      * discards what the other end has not received yet.
      */
-    void farewell() {
+    void closeGracefully() {
         flush(System.nanoTime());
         isClosed = true;
         Connections.atLatest(channel, limits.farewellMillis());

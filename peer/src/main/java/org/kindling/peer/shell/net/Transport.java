@@ -76,7 +76,7 @@ public final class Transport {
      * @param wayOut how outbound connections leave this machine
      * @param clock the time of the receiver of the events
      * @param events receives {@link Event.Connected}, {@link Event.Disconnected}, {@link Event.DialFailed},
-     *     {@link Event.Heard} and {@link Event.Misheard}
+     *     {@link Event.MessageReceived} and {@link Event.DecodeFailed}
      */
     public Transport(
             Vertx vertx,
@@ -278,7 +278,7 @@ public final class Transport {
         LinkSocket socket = links.remove(link);
         if (socket != null) {
             unflushed.remove(socket);
-            socket.farewell();
+            socket.closeGracefully();
         }
     }
 

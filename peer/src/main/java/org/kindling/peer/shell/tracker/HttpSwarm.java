@@ -61,15 +61,13 @@ final class HttpSwarm {
     }
 
     private Future<HttpResponse<?>> call(TrackerUrl tracker, URI uri, int redirectsMax) {
-        return trackerHttp
-                .call(HttpRequest.GET(uri), TrackerHttp.SWARM_PATIENCE)
-                .compose(response -> {
-                    Optional<URI> target =
-                            redirectsMax == 0 ? Optional.empty() : TrackerRedirect.target(tracker, uri, response);
-                    return target.isPresent()
-                            ? call(tracker, target.get(), redirectsMax - 1)
-                            : Future.succeededFuture(response);
-                });
+        return trackerHttp.call(HttpRequest.GET(uri), TrackerHttp.SWARM_TIMEOUT).compose(response -> {
+            Optional<URI> target =
+                    redirectsMax == 0 ? Optional.empty() : TrackerRedirect.target(tracker, uri, response);
+            return target.isPresent()
+                    ? call(tracker, target.get(), redirectsMax - 1)
+                    : Future.succeededFuture(response);
+        });
     }
 
     /** Rationale: the tracker sees the proxy's address, where no peer can connect to this one. */

@@ -62,7 +62,7 @@ public final class TrackerClient implements AutoCloseable {
         HttpRequest<byte[]> request = HttpRequest.POST(uri, AnnounceJson.encode(announce))
                 .contentType(MediaType.APPLICATION_JSON_TYPE)
                 .accept(MediaType.APPLICATION_JSON_TYPE, MediaType.of(AnnounceJson.REFUSAL_MEDIA_TYPE));
-        return trackerHttp.call(request, TrackerHttp.PATIENCE).compose(TrackerClient::read);
+        return trackerHttp.call(request, TrackerHttp.TIMEOUT).compose(TrackerClient::read);
     }
 
     /**

@@ -45,9 +45,9 @@ import org.reactivestreams.Subscription;
 final class TrackerHttp implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** For Kindling trackers, of which several are asked one after another. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** For BitTorrent trackers. Rationale: large public ones often need ten seconds, and their clients wait as long. */
-    static final Duration SWARM_PATIENCE = Duration.ofSeconds(30);
+    static final Duration SWARM_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Argument<byte[]> BYTES = Argument.of(byte[].class);
 
@@ -77,7 +77,7 @@ final class TrackerHttp implements AutoCloseable {
     private Future<HttpClient> createClient(boolean hasTls) {
         HttpClientConfiguration configuration = new DefaultHttpClientConfiguration();
         configuration.setConnectTimeout(CONNECT_TIMEOUT);
-        configuration.setReadTimeout(SWARM_PATIENCE);
+        configuration.setReadTimeout(SWARM_TIMEOUT);
         configuration.setFollowRedirects(false);
         configuration.setMaxContentLength(AnnounceJson.REPLY_BYTES_MAX);
         configuration.setNumOfThreads(1);
@@ -102,14 +102,14 @@ final class TrackerHttp implements AutoCloseable {
     }
 
     /** @return the response, with any status; fails with {@link TrackerFailure} if there is none in time */
-    Future<HttpResponse<?>> call(HttpRequest<?> request, Duration patience) {
+    Future<HttpResponse<?>> call(HttpRequest<?> request, Duration timeout) {
         return clientFor(request.getUri())
                 .compose(open -> findProxy()
                         .compose(found -> once(open, request))
                         .recover(failure -> failure instanceof ResponseClosedException
                                 ? once(open, request)
                                 : Future.failedFuture(failure))
-                        .timeout(patience.toMillis(), TimeUnit.MILLISECONDS))
+                        .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
                 .recover(failure -> responseOf(failure, request.getUri().getAuthority()));
     }
 

@@ -24,7 +24,7 @@ final class BlockHandlerTest {
 
     @BeforeEach
     void start() {
-        peer.step(new Event.Woke());
+        peer.step(new Event.TimerFired());
     }
 
     private void receiveHeaders(LinkId link, List<Block> blocks) {
@@ -35,7 +35,7 @@ final class BlockHandlerTest {
         peer.step(new Event.Instructed(new Instruction.StartMining()));
         for (int i = 0; i < 100; i++) {
             peer.pass(100);
-            peer.step(new Event.Woke());
+            peer.step(new Event.TimerFired());
         }
     }
 

@@ -23,7 +23,7 @@ class LinkLifecycleTest {
 
     @Test
     void nothingIsSentBeforeTheOwnHello() {
-        one.step(new Event.Woke());
+        one.step(new Event.TimerFired());
         one.connect(CALLER);
 
         one.hear(CALLER, one.hello(CALLER, FAR_AHEAD));
@@ -55,7 +55,7 @@ class LinkLifecycleTest {
 
     @Test
     void aSecondHelloBeforeOursIsOutOfTurn() {
-        one.step(new Event.Woke());
+        one.step(new Event.TimerFired());
         one.connect(CALLER);
         one.hear(CALLER, one.hello(CALLER));
 
@@ -66,7 +66,7 @@ class LinkLifecycleTest {
 
     @Test
     void aLinkClosedBeforeOurHelloIsRemoved() {
-        one.step(new Event.Woke());
+        one.step(new Event.TimerFired());
         one.connect(CALLER);
         one.hear(CALLER, one.hello(CALLER));
 

@@ -33,7 +33,7 @@ class ReceiptHandlerTest {
 
     @BeforeEach
     void startWithATrackerReply() {
-        one.step(new Event.Woke());
+        one.step(new Event.TimerFired());
         one.serve();
         answer(KEY, KEY, HOME);
         assertThat(advertised()).containsExactly(new Endpoint(HOME, 7000));

@@ -43,8 +43,8 @@ final class MemberHandlerTest {
         Bytes proof = SPEC.secret().orElseThrow().proof(from.publicKey(), NODE.publicKey(), Optional.empty());
 
         peer.step(NOW, new Event.Connected(link, from.publicKey(), new Endpoint("10.0.1.1", 7000), NOW.toEpochMilli()));
-        peer.step(NOW, new Event.Heard(link, new Message.Knock(proof), NetworkSecret.PROOF_BYTES));
-        peer.step(NOW, new Event.Heard(link, new Message.Goodbye(Fault.NOT_A_MEMBER, List.of()), 20));
+        peer.step(NOW, new Event.MessageReceived(link, new Message.Knock(proof), NetworkSecret.PROOF_BYTES));
+        peer.step(NOW, new Event.MessageReceived(link, new Message.Goodbye(Fault.NOT_A_MEMBER, List.of()), 20));
 
         return peer.view().membership().refusal();
     }

@@ -110,7 +110,7 @@ final class FinalityTest {
         BlockFixture ledger = new BlockFixture();
         Block first = ledger.claiming(ledger.genesis(), FinalityTest::rightAfterGenesis);
         IsolatedPeer peer = new IsolatedPeer();
-        peer.step(new Event.Woke());
+        peer.step(new Event.TimerFired());
 
         peer.hear(peer.linked(1), new Message.Headers(List.of(first.header())));
 

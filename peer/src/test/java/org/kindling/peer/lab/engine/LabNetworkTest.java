@@ -136,7 +136,7 @@ final class LabNetworkTest {
         assertThat(SimulationFixture.pings(fixture.scripted(1))).containsExactly(9L);
         assertThat(fixture.scripted(1).all(Event.Disconnected.class)).hasSize(1);
         assertThat(fixture.scripted(0).all(Event.Disconnected.class)).isEmpty();
-        assertThat(fixture.scripted(0).all(Event.Heard.class)).isEmpty();
+        assertThat(fixture.scripted(0).all(Event.MessageReceived.class)).isEmpty();
     }
 
     @Test

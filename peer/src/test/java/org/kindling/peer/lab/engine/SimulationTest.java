@@ -17,11 +17,11 @@ import org.kindling.protocol.message.Message;
 
 final class SimulationTest {
     @Test
-    void theFirstEventAfterAStartIsWoke() {
+    void theFirstEventAfterAStartIsTimerFired() {
         SimulationFixture fixture = new SimulationFixture(1, 1);
 
         assertThat(fixture.scripted(0).log)
-                .containsExactly(new ScriptedPeer.Received(Simulation.ORIGIN, new Event.Woke()));
+                .containsExactly(new ScriptedPeer.Received(Simulation.ORIGIN, new Event.TimerFired()));
     }
 
     @Test
@@ -42,7 +42,7 @@ final class SimulationTest {
         fixture.simulation.run(Duration.ofMinutes(1));
 
         assertThat(scripted.log.stream()
-                        .filter(received -> received.event() instanceof Event.Woke)
+                        .filter(received -> received.event() instanceof Event.TimerFired)
                         .map(ScriptedPeer.Received::at))
                 .containsExactly(Simulation.ORIGIN, Simulation.ORIGIN.plusSeconds(20));
     }
@@ -123,8 +123,8 @@ final class SimulationTest {
         SimulationFixture fixture =
                 new SimulationFixture(seed, 4, NetworkConditions.fair().withLoss(0.05));
         for (ScriptedPeer scripted : fixture.actors) {
-            scripted.handler(
-                    (now, event) -> event instanceof Event.Heard heard && heard.message() instanceof Message.Ping ping
+            scripted.handler((now, event) ->
+                    event instanceof Event.MessageReceived heard && heard.message() instanceof Message.Ping ping
                             ? List.of(SimulationFixture.ping(heard.link(), ping.nonce() + 1))
                             : List.of());
         }

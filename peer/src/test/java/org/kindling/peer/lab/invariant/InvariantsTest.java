@@ -84,9 +84,9 @@ final class InvariantsTest {
         for (Action action : List.of(said, acknowledged, listed)) {
             Invariant fresh = persistBeforeSend();
             assertThat(after(fresh, new Event.Submitted(new Token(1), PAYMENT))).isEmpty();
-            assertThat(after(fresh, new Event.Woke(), persist(new StoredEntry.OwnTransaction(PAYMENT))))
+            assertThat(after(fresh, new Event.TimerFired(), persist(new StoredEntry.OwnTransaction(PAYMENT))))
                     .isEmpty();
-            assertThat(after(fresh, new Event.Woke(), action)).isPresent();
+            assertThat(after(fresh, new Event.TimerFired(), action)).isPresent();
             assertThat(after(fresh, new Event.Persisted(new Token(9)), action)).isEmpty();
         }
     }
@@ -98,10 +98,10 @@ final class InvariantsTest {
 
         after(invariant, new Event.Submitted(new Token(1), PAYMENT));
 
-        assertThat(after(invariant, new Event.Heard(LINK, message, 100), send(message)))
+        assertThat(after(invariant, new Event.MessageReceived(LINK, message, 100), send(message)))
                 .isEmpty();
         Block others = block(Address.of(BOB.publicKey()), Hash.sha256(), List.of());
-        assertThat(after(invariant, new Event.Woke(), send(new Message.FullBlock(others))))
+        assertThat(after(invariant, new Event.TimerFired(), send(new Message.FullBlock(others))))
                 .isEmpty();
     }
 
@@ -112,8 +112,8 @@ final class InvariantsTest {
 
         for (Action action : List.of(shown, hinted)) {
             Invariant fresh = persistBeforeSend();
-            after(fresh, new Event.Woke(), persist(new StoredEntry.CheckedBlock(OWN_BLOCK)));
-            assertThat(after(fresh, new Event.Woke(), action)).isPresent();
+            after(fresh, new Event.TimerFired(), persist(new StoredEntry.CheckedBlock(OWN_BLOCK)));
+            assertThat(after(fresh, new Event.TimerFired(), action)).isPresent();
             assertThat(after(fresh, new Event.Persisted(new Token(9)), action)).isEmpty();
         }
     }
@@ -127,9 +127,9 @@ final class InvariantsTest {
 
         for (Action action : List.of(announced, shared)) {
             Invariant fresh = persistBeforeSend();
-            after(fresh, new Event.Woke(), persist(new StoredEntry.RecordSequence(4)));
+            after(fresh, new Event.TimerFired(), persist(new StoredEntry.RecordSequence(4)));
             assertThat(after(fresh, new Event.Persisted(new Token(9)), action)).isPresent();
-            after(fresh, new Event.Woke(), persist(new StoredEntry.RecordSequence(5)));
+            after(fresh, new Event.TimerFired(), persist(new StoredEntry.RecordSequence(5)));
             assertThat(after(fresh, new Event.Persisted(new Token(9)), action)).isEmpty();
         }
     }
@@ -140,12 +140,13 @@ final class InvariantsTest {
     void twoStatesAfterOneBlockAreDetected() {
         Invariant invariant = new OneStatePerBlock();
         view.standOn(OWN_BLOCK);
-        assertThat(after(invariant, new Event.Woke(), newTip())).isEmpty();
+        assertThat(after(invariant, new Event.TimerFired(), newTip())).isEmpty();
 
         view.standOn(OWN_BLOCK, Hash.ZERO);
 
-        assertThat(after(invariant, new Event.Woke(), newTip())).isPresent();
-        assertThat(after(new OneStatePerBlock(), new Event.Woke(), newTip())).isPresent();
+        assertThat(after(invariant, new Event.TimerFired(), newTip())).isPresent();
+        assertThat(after(new OneStatePerBlock(), new Event.TimerFired(), newTip()))
+                .isPresent();
     }
 
     @Test
@@ -156,7 +157,7 @@ final class InvariantsTest {
         for (long units : List.of(1_000L, 999L, 1_001L)) {
             view.hold(Address.of(ALICE.publicKey()), units);
             Invariant fresh = new SupplyConserved(SPEC, List.of(MINER, Address.of(ALICE.publicKey())));
-            assertThat(after(fresh, new Event.Woke(), newTip()).isEmpty()).isEqualTo(units == 1_000);
+            assertThat(after(fresh, new Event.TimerFired(), newTip()).isEmpty()).isEqualTo(units == 1_000);
         }
     }
 
@@ -165,9 +166,9 @@ final class InvariantsTest {
         Transaction forged = new Transaction(PAYMENT.body(), payment(BOB).signature());
 
         view.standOn(block(MINER, Hash.sha256(), List.of(PAYMENT)));
-        Optional<String> whenHonest = after(new EveryTransactionSigned(), new Event.Woke(), newTip());
+        Optional<String> whenHonest = after(new EveryTransactionSigned(), new Event.TimerFired(), newTip());
         view.standOn(block(MINER, Hash.sha256(), List.of(forged)));
-        Optional<String> whenForged = after(new EveryTransactionSigned(), new Event.Woke(), newTip());
+        Optional<String> whenForged = after(new EveryTransactionSigned(), new Event.TimerFired(), newTip());
 
         assertThat(whenHonest).isEmpty();
         assertThat(whenForged).isPresent();
@@ -178,11 +179,11 @@ final class InvariantsTest {
         Invariant invariant = new EveryTransactionSigned();
         Transaction forged = new Transaction(PAYMENT.body(), payment(BOB).signature());
         view.standOn(block(MINER, Hash.sha256(), List.of(PAYMENT)));
-        after(invariant, new Event.Woke(), newTip());
+        after(invariant, new Event.TimerFired(), newTip());
 
         view.standOn(block(MINER, Hash.ZERO, List.of(forged)));
 
-        assertThat(after(invariant, new Event.Woke(), newTip())).isPresent();
+        assertThat(after(invariant, new Event.TimerFired(), newTip())).isPresent();
     }
 
     // ------------------------------------------------------------------ INV-005, INV-006, INV-008, INV-009
@@ -202,7 +203,7 @@ final class InvariantsTest {
         view.known = 0;
         view.links = Collections.nCopies(Limits.standard().links().fullMeshPeers() + 2, outboundLink());
         assertThat(invariant.atCheckpoint(peer)).isPresent();
-        assertThat(after(invariant, new Event.Woke(), flood.toArray(Action[]::new)))
+        assertThat(after(invariant, new Event.TimerFired(), flood.toArray(Action[]::new)))
                 .isPresent();
     }
 
@@ -215,20 +216,20 @@ final class InvariantsTest {
         Action notNeeded = report(new TrackerFact.Asked("http://tracker.lab", false));
         Invariant invariant = new TrackerNotNeeded();
 
-        assertThat(after(invariant, new Event.Woke(), call, needed)).isEmpty();
-        assertThat(after(invariant, new Event.Woke(), call)).isPresent();
+        assertThat(after(invariant, new Event.TimerFired(), call, needed)).isEmpty();
+        assertThat(after(invariant, new Event.TimerFired(), call)).isPresent();
         view.worthACall = 1;
-        assertThat(after(invariant, new Event.Woke(), call, needed)).isPresent();
+        assertThat(after(invariant, new Event.TimerFired(), call, needed)).isPresent();
         view.worthACall = 0;
         view.links = List.of(outboundLink());
-        assertThat(after(invariant, new Event.Woke(), call, notNeeded)).isEmpty();
-        assertThat(after(invariant, new Event.Woke(), call, needed)).isPresent();
+        assertThat(after(invariant, new Event.TimerFired(), call, notNeeded)).isEmpty();
+        assertThat(after(invariant, new Event.TimerFired(), call, needed)).isPresent();
     }
 
     @Test
     void aPenaltyForAnHonestPeerEndsTheRunAndNamesPeerStepAndSeed() {
         Action penalty = report(new Fact.PeerPenalised(peer.node(), Fault.BLOCK_WORK));
-        ObservedStep observedStep = observedStep(new Event.Woke(), penalty);
+        ObservedStep observedStep = observedStep(new Event.TimerFired(), penalty);
         List<Invariant> all = Invariants.all(SPEC, List.of(), node -> true, simulation.faultCounts());
         List<Invariant> allButLiars = Invariants.all(SPEC, List.of(), node -> false, simulation.faultCounts());
         all.forEach(invariant -> invariant.started(peer));
@@ -248,11 +249,11 @@ final class InvariantsTest {
         Action suspicion =
                 report(new TrackerFact.Suspected("http://tracker.lab", TrackerFault.Kind.MEMBERS_DIFFER.with()));
 
-        assertThat(after(invariant, new Event.Woke(), report(new TrackerFact.Asked("http://tracker.lab", false))))
+        assertThat(after(invariant, new Event.TimerFired(), report(new TrackerFact.Asked("http://tracker.lab", false))))
                 .isEmpty();
-        assertThat(after(invariant, new Event.Woke(), suspicion)).isPresent();
+        assertThat(after(invariant, new Event.TimerFired(), suspicion)).isPresent();
         simulation.faultCounts().count("tracker-hid");
-        assertThat(after(invariant, new Event.Woke(), suspicion)).isEmpty();
+        assertThat(after(invariant, new Event.TimerFired(), suspicion)).isEmpty();
     }
 
     @Test
@@ -261,13 +262,13 @@ final class InvariantsTest {
         invariant.started(peer);
         Action announced = report(new VotingFact.Finalised(Slot.of(7), Height.of(7), Hash.ZERO));
 
-        assertThat(after(invariant, new Event.Woke(), announced)).isEmpty();
+        assertThat(after(invariant, new Event.TimerFired(), announced)).isEmpty();
         invariant.started(peer);
         view.finalSlot = Slot.of(7);
-        assertThat(after(invariant, new Event.Woke())).isEmpty();
+        assertThat(after(invariant, new Event.TimerFired())).isEmpty();
         invariant.started(peer);
         view.finalSlot = Slot.of(6);
-        assertThat(after(invariant, new Event.Woke())).isPresent();
+        assertThat(after(invariant, new Event.TimerFired())).isPresent();
     }
 
     // ------------------------------------------------------------------ fixtures

@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Transaction;
 
-/** F12, kill -9 of a real process at a random moment. */
+/** A real process is killed with signal 9 at a random moment. */
 @Tag("processes")
 final class BlockLogKillIT {
     private static final int ROUNDS = Boolean.getBoolean("kindling.long") ? 100 : 10;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * F13, power cut: unsynced writes may be lost, torn or reordered; what was synced before exists, and nothing that was
+ * Power cut: unsynced writes may be lost, torn or reordered; what was synced before exists, and nothing that was
  * never written.
  */
 final class CrashStatesTest {

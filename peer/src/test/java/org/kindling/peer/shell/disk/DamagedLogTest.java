@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 
-/** T18, bit rot: whatever happens to the bytes, a block is returned as it was written or not at all. */
+/** Bit rot: whatever happens to the bytes, a block is returned as it was written or not at all. */
 final class DamagedLogTest {
     private static final int COPIES = Boolean.getBoolean("kindling.long") ? 10_000 : 1_200;
 

@@ -21,7 +21,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Payload;
 
-/** F11, a disk that is really full: a tmpfs of 8 MiB, which only root may mount. */
+/** A disk that is really full: a tmpfs of 8 MiB, which only root may mount. */
 @Tag("interop")
 final class FullDiskIT {
     @TempDir

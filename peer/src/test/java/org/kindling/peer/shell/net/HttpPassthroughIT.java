@@ -85,7 +85,7 @@ final class HttpPassthroughIT {
             assertThat(reply.flaw(announce(bob), SignatureRule.best())).isEmpty();
             assertThat(reply.head().content().tracker()).isEqualTo(peer.key.publicKey());
             assertThat(peer.next(Event.Connected.class).key()).isEqualTo(bob.key.publicKey());
-            assertThat(peer.next(Event.Heard.class).message()).isEqualTo(new Message.Ping(7));
+            assertThat(peer.next(Event.MessageReceived.class).message()).isEqualTo(new Message.Ping(7));
         }
     }
 

@@ -48,7 +48,7 @@ final class TransportIT {
             assertThat(atBob.key()).isEqualTo(alice.key.publicKey());
             assertThat(atBob.link().direction()).isEqualTo(Direction.INBOUND);
             for (long i = 0; i < 1_000; i++) {
-                assertThat(bob.next(Event.Heard.class).message()).isEqualTo(new Message.Ping(i));
+                assertThat(bob.next(Event.MessageReceived.class).message()).isEqualTo(new Message.Ping(i));
             }
         }
     }
@@ -63,7 +63,7 @@ final class TransportIT {
 
             alice.hangUp(toBob, new Message.Goodbye(Fault.LEAVING, List.of()));
 
-            assertThat(bob.next(Event.Heard.class).message()).isInstanceOf(Message.Goodbye.class);
+            assertThat(bob.next(Event.MessageReceived.class).message()).isInstanceOf(Message.Goodbye.class);
             bob.next(Event.Disconnected.class);
             assertThat(alice.events).isEmpty();
         }
@@ -186,7 +186,7 @@ final class TransportIT {
 
             stranger.say("these are no frames of ours, and there are many of them".getBytes(StandardCharsets.US_ASCII));
 
-            assertThat(alice.next(Event.Misheard.class).fault()).isEqualTo(Fault.FRAME_OF_ANOTHER_NETWORK);
+            assertThat(alice.next(Event.DecodeFailed.class).fault()).isEqualTo(Fault.FRAME_OF_ANOTHER_NETWORK);
         }
     }
 }

@@ -86,9 +86,9 @@ public final class SeedSchedule implements PeerSource {
         boolean isIsolatedNow = connectedPeers.size() < LINKS_ENOUGH;
         if (!isPlanned) {
             isPlanned = true;
-            plan(book.isEmpty() ? nowMillis : nowMillis + patienceMillis(), nowMillis);
+            plan(book.isEmpty() ? nowMillis : nowMillis + delayMillis(), nowMillis);
         } else if (isIsolatedNow && !isIsolated) {
-            plan(nowMillis + patienceMillis(), nowMillis);
+            plan(nowMillis + delayMillis(), nowMillis);
         }
         isIsolated = isIsolatedNow;
         for (QueriedSeed queried : seeds) {
@@ -103,10 +103,10 @@ public final class SeedSchedule implements PeerSource {
 
     /** This machine is in another network, where other peers may be found. */
     public void moved(long nowMillis) {
-        plan(nowMillis + patienceMillis(), nowMillis);
+        plan(nowMillis + delayMillis(), nowMillis);
     }
 
-    private long patienceMillis() {
+    private long delayMillis() {
         return limits.trackerPatienceMillis() + TRACKER_LEAD_MILLIS;
     }
 

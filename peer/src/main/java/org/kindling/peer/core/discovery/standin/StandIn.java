@@ -58,7 +58,7 @@ public final class StandIn {
     private final TrackerService mode;
     private final boolean isPrivate;
     private final Limits.StandIn limits;
-    private final long patienceMillis;
+    private final long silenceMillisMin;
     private final Function<Endpoint, String> grouping;
     private final AddressBook book;
     private final ConnectedPeers connectedPeers;
@@ -84,7 +84,7 @@ public final class StandIn {
         this.mode = setup.trackerService();
         this.isPrivate = setup.spec().membership().isPrivate();
         this.limits = setup.limits().standIn();
-        this.patienceMillis =
+        this.silenceMillisMin =
                 limits.silentIntervals() * setup.limits().discovery().announceMillis();
         this.grouping = grouping;
         this.book = book;
@@ -153,7 +153,7 @@ public final class StandIn {
             answeringSinceMillis = Math.min(answeringSinceMillis, nowMillis);
         }
         boolean wasVacant = isVacant;
-        isVacant = silentSinceMillis != Long.MAX_VALUE && nowMillis - silentSinceMillis >= patienceMillis;
+        isVacant = silentSinceMillis != Long.MAX_VALUE && nowMillis - silentSinceMillis >= silenceMillisMin;
         isVacancyNews |= isVacant && !wasVacant;
     }
 
@@ -199,7 +199,7 @@ public final class StandIn {
         if (mode == TrackerService.ACTIVE) {
             return decided(true, SourceReason.CONFIGURED, "as the operator has configured");
         }
-        if (isServing && silentSinceMillis == Long.MAX_VALUE && nowMillis - answeringSinceMillis < patienceMillis) {
+        if (isServing && silentSinceMillis == Long.MAX_VALUE && nowMillis - answeringSinceMillis < silenceMillisMin) {
             return decided(true, SourceReason.TRACKERS_JUST_BACK, "until a tracker has answered for a while");
         }
         if (!isVacant) {

@@ -84,7 +84,7 @@ public final class FirstLinks implements StepListener {
         if (event instanceof Event.TrackerAnswered || event instanceof Event.SeedAnswered) {
             return Optional.of("was answered by " + event);
         }
-        return event instanceof Event.Heard heard && !(heard.message() instanceof Message.Hello)
+        return event instanceof Event.MessageReceived heard && !(heard.message() instanceof Message.Hello)
                 ? Optional.of("heard " + heard.message())
                 : Optional.empty();
     }

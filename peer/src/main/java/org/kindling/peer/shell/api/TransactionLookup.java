@@ -22,25 +22,25 @@ import org.kindling.protocol.ledger.Transaction;
  * <p>If some blocks are covered by neither, the request fails instead of reporting the transaction as unknown.
  * Rationale: after a crash the index is rebuilt, and a wrong answer could lead a user to pay twice.
  */
-final class TransactionStanding {
+final class TransactionLookup {
     private final PeerAccess peer;
     private final int newestBlocksMax;
 
     /** @param newestBlocksMax maximum number of newest blocks to search */
-    TransactionStanding(PeerAccess peer, int newestBlocksMax) {
+    TransactionLookup(PeerAccess peer, int newestBlocksMax) {
         this.peer = peer;
         this.newestBlocksMax = newestBlocksMax;
     }
 
     /** The status of a transaction. */
-    sealed interface Standing {
+    sealed interface Status {
         /** Empty if only its id is known. */
         default Optional<Transaction> known() {
             return Optional.empty();
         }
 
         /** In the mempool of this peer, or submitted here and waiting outside of it. */
-        record Pending(Transaction transaction, Delay delay) implements Standing {
+        record Pending(Transaction transaction, Delay delay) implements Status {
             @Override
             public Optional<Transaction> known() {
                 return Optional.of(transaction);
@@ -48,7 +48,7 @@ final class TransactionStanding {
         }
 
         /** In a block of the best chain. */
-        record InBlock(Transaction transaction, Place place) implements Standing {
+        record InBlock(Transaction transaction, Place place) implements Status {
             @Override
             public Optional<Transaction> known() {
                 return Optional.of(transaction);
@@ -56,7 +56,7 @@ final class TransactionStanding {
         }
 
         /** It was submitted here and is no longer pending. */
-        record Dropped(Hash id, DropReason reason) implements Standing {}
+        record Dropped(Hash id, DropReason reason) implements Status {}
     }
 
     /**
@@ -68,25 +68,24 @@ final class TransactionStanding {
     record Indexed(Optional<Location> location, Height reach) {}
 
     /** Empty if the transaction is unknown; fails with a {@link RequestRejected} if that cannot be decided yet. */
-    Future<Optional<Standing>> of(Hash id) {
+    Future<Optional<Status>> of(Hash id) {
         return IndexAnswer.of(peer, index -> index.transaction(id))
-                .compose(answer ->
-                        peer.ask(view -> standing(view, id, new Indexed(answer.value(), answer.reach(view)))));
+                .compose(answer -> peer.ask(view -> status(view, id, new Indexed(answer.value(), answer.reach(view)))));
     }
 
-    Optional<Standing> standing(PeerView view, Hash id, Indexed indexed) {
-        Optional<Standing> waiting =
-                view.waiting(id).map(transaction -> new Standing.Pending(transaction, view.delay(transaction)));
-        Optional<Standing> found =
+    Optional<Status> status(PeerView view, Hash id, Indexed indexed) {
+        Optional<Status> waiting =
+                view.waiting(id).map(transaction -> new Status.Pending(transaction, view.delay(transaction)));
+        Optional<Status> found =
                 waiting.or(() -> inOldBlock(view, indexed)).or(() -> inNewBlock(view, id, indexed.reach()));
         long head = view.head().height().value();
         if (found.isEmpty() && head - indexed.reach().value() > newestBlocksMax) {
             throw ApiError.INDEXING.rejection(indexed.reach().value(), head);
         }
-        return found.or(() -> view.dropReason(id).map(reason -> new Standing.Dropped(id, reason)));
+        return found.or(() -> view.dropReason(id).map(reason -> new Status.Dropped(id, reason)));
     }
 
-    private static Optional<Standing> inOldBlock(PeerView view, Indexed indexed) {
+    private static Optional<Status> inOldBlock(PeerView view, Indexed indexed) {
         return indexed.location()
                 .filter(location -> view.isOnBestChain(location.block()))
                 .map(location -> settled(
@@ -96,7 +95,7 @@ final class TransactionStanding {
                         location.position().height()));
     }
 
-    private Optional<Standing> inNewBlock(PeerView view, Hash id, Height reach) {
+    private Optional<Status> inNewBlock(PeerView view, Hash id, Height reach) {
         long head = view.head().height().value();
         long lowest = Math.max(Math.max(1, reach.value() - 1), head - newestBlocksMax + 1);
         for (long height = head; height >= lowest; height--) {
@@ -113,9 +112,9 @@ final class TransactionStanding {
         return Optional.empty();
     }
 
-    private static Standing settled(PeerView view, Transaction transaction, Hash block, Height height) {
+    private static Status settled(PeerView view, Transaction transaction, Hash block, Height height) {
         long timeMillis = view.header(block).orElseThrow().timeMillis();
-        return new Standing.InBlock(
+        return new Status.InBlock(
                 transaction, new Place(block, height, timeMillis, ConfirmationLabel.of(view, height, block)));
     }
 }

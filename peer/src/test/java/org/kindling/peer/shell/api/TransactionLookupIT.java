@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.api.TransactionStanding.Indexed;
-import org.kindling.peer.shell.api.TransactionStanding.Standing;
+import org.kindling.peer.shell.api.TransactionLookup.Indexed;
+import org.kindling.peer.shell.api.TransactionLookup.Status;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
 
-final class TransactionStandingIT {
+final class TransactionLookupIT {
     private static final int NEWEST_BLOCKS_MAX = 2;
 
     @TempDir
@@ -73,9 +73,8 @@ final class TransactionStandingIT {
         return answer.json().getString("level");
     }
 
-    private static io.vertx.core.Future<Optional<Standing>> stranger(ApiFixture peer, long reach) {
-        TransactionStanding standing = new TransactionStanding(peer.node, NEWEST_BLOCKS_MAX);
-        return peer.node.ask(
-                view -> standing.standing(view, Hash.ZERO, new Indexed(Optional.empty(), Height.of(reach))));
+    private static io.vertx.core.Future<Optional<Status>> stranger(ApiFixture peer, long reach) {
+        TransactionLookup status = new TransactionLookup(peer.node, NEWEST_BLOCKS_MAX);
+        return peer.node.ask(view -> status.status(view, Hash.ZERO, new Indexed(Optional.empty(), Height.of(reach))));
     }
 }

@@ -38,7 +38,7 @@ public final class Store implements Closeable {
     private final SmallFile addressBook;
     private final SmallFile dropped;
     private final SnapshotStore snapshotStore;
-    private final Index index;
+    private final DiskIndex index;
     private final SettledTransactions settled = new SettledTransactions();
     private final Consumer<DiskReport> reports;
 
@@ -48,7 +48,7 @@ public final class Store implements Closeable {
             OwnLog own,
             SmallFile addressBook,
             SnapshotStore snapshotStore,
-            Index index,
+            DiskIndex index,
             Consumer<DiskReport> reports) {
         this.spec = spec;
         this.blocks = blocks;
@@ -79,12 +79,12 @@ public final class Store implements Closeable {
             opened.add(blocks);
             SnapshotStore snapshotStore = new SnapshotStore(
                     folder.resolve(FolderInventory.SNAPSHOTS), spec.id(), world.background(), reports);
-            Index index = new Index(
+            DiskIndex index = new DiskIndex(
                     folder.resolve("index"),
                     blocks,
                     spec,
                     reports,
-                    new Index.Environment(InstantSource.system(), world.background()));
+                    new DiskIndex.Environment(InstantSource.system(), world.background()));
             opened.add(index);
             SmallFile addressBook = new SmallFile(folder.resolve(FolderInventory.ADDRESSES), reports);
             return new Store(spec, blocks, own, addressBook, snapshotStore, index, reports);

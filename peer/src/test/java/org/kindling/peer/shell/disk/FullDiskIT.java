@@ -76,12 +76,12 @@ final class FullDiskIT {
                 mount.resolve("blocks.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports, (file, frozen) -> {})) {
             blocks.append(chain);
             fill(ballast);
-            try (Index index = new Index(
+            try (Index index = new DiskIndex(
                     mount.resolve("index"),
                     blocks,
                     TestBlocks.SPEC,
                     reports,
-                    new Index.Environment(() -> now[0], Runnable::run))) {
+                    new DiskIndex.Environment(() -> now[0], Runnable::run))) {
                 for (int i = 0; i < 5; i++) {
                     assertThat(index.follow(tip, 100)).isFalse();
                 }

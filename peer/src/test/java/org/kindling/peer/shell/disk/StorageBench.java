@@ -57,12 +57,12 @@ final class StorageBench {
                 assertThat(log.block(chain.get(i * 5).id())).isPresent();
             }
             say("blocks read and checked", 20_000, start);
-            Index index = new Index(
+            Index index = new DiskIndex(
                     folder.resolve("index"),
                     log,
                     TestBlocks.SPEC,
                     reports,
-                    new Index.Environment(InstantSource.system(), Runnable::run));
+                    new DiskIndex.Environment(InstantSource.system(), Runnable::run));
             start = start();
             assertThat(index.follow(chain.get(19_999).id(), FRAMES)).isTrue();
             say("blocks indexed", 20_000, start);

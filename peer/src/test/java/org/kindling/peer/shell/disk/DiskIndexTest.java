@@ -34,7 +34,7 @@ import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 
-final class IndexTest {
+final class DiskIndexTest {
     private static final Amount REWARD = TestBlocks.SPEC.blockReward();
 
     @TempDir
@@ -60,7 +60,7 @@ final class IndexTest {
 
     @Test
     void everyTransactionIsFoundAtItsPosition() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.follow(tip, 100)).isTrue();
 
             assertKnows(index, trunk);
@@ -74,7 +74,7 @@ final class IndexTest {
         List<Block> large = TestBlocks.branch(TestBlocks.GENESIS, 1, 9, 7, ReadAhead.TRANSACTIONS_MIN);
         blocks.append(large);
 
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.follow(large.get(8).id(), 4)).isFalse();
             assertThat(index.height()).isEqualTo(Height.of(4));
             assertThat(index.follow(large.get(8).id(), 100)).isTrue();
@@ -85,7 +85,7 @@ final class IndexTest {
 
     @Test
     void historyIsNewestFirstAndCanBeReadPageByPage() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
             for (int person = 0; person < 8; person++) {
                 List<HistoryLine> expected = linesByHand(trunk, TestBlocks.person(person));
@@ -108,7 +108,7 @@ final class IndexTest {
 
     @Test
     void pagesThatContinueBelowTheHeightOfTheirLastLineMissNothing() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
             for (int person = 0; person < 8; person++) {
                 Address address = TestBlocks.person(person);
@@ -127,7 +127,7 @@ final class IndexTest {
         }
     }
 
-    private static List<HistoryLine> wholeBlocks(Index index, Address address, ChainPosition before) {
+    private static List<HistoryLine> wholeBlocks(DiskIndex index, Address address, ChainPosition before) {
         return index.page(address, HistoryFilter.ALL, 1, before, true).lines();
     }
 
@@ -139,7 +139,7 @@ final class IndexTest {
         Address producer = TestBlocks.person(0);
         HistoryFilter transactions =
                 new HistoryFilter(Optional.of(HistoryLine.Kind.TRANSACTION), Instant.MIN, Instant.MAX);
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(chain.get(chain.size() - 1).id(), 1_000);
 
             List<HistoryLine> found = new ArrayList<>();
@@ -164,7 +164,7 @@ final class IndexTest {
         chain.addAll(TestBlocks.branch(tip, 9, 500, 0, 0));
         blocks.append(chain.subList(8, chain.size()));
         Address producer = TestBlocks.person(0);
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(chain.get(chain.size() - 1).id(), 1_000);
             for (int first = 0; first < 10; first++) {
                 for (int last = first; last < 10; last++) {
@@ -187,7 +187,7 @@ final class IndexTest {
 
     @Test
     void theRewardOfABlockIsALineOfItsProducer() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
 
             HistoryLine newest =
@@ -202,7 +202,7 @@ final class IndexTest {
     void itFollowsAReorganisationAndDropsAbandonedBlocks() throws IOException {
         List<Block> branch = TestBlocks.branch(trunk.get(2).id(), 4, 3, 1, 2);
         blocks.append(branch);
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
 
             assertThat(index.follow(branch.get(2).id(), 100)).isTrue();
@@ -221,16 +221,16 @@ final class IndexTest {
 
     @Test
     void whatWasConfirmedBeforeAndAfterARestartIsFoundTogether() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(trunk.get(4).id(), 100);
         }
 
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
 
             assertHasExactly(index, trunk);
         }
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertHasExactly(index, trunk);
         }
         assertThat(reports.lines()).isEmpty();
@@ -242,11 +242,11 @@ final class IndexTest {
         blocks.append(branch);
         List<Block> best = new ArrayList<>(trunk.subList(0, 3));
         best.addAll(branch);
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(trunk.get(4).id(), 100);
         }
 
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
             assertThat(index.follow(branch.get(2).id(), 2))
                     .as("two blocks at once")
@@ -255,7 +255,7 @@ final class IndexTest {
             assertThat(index.follow(branch.get(2).id(), 100)).isTrue();
             assertHasExactly(index, best);
         }
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertHasExactly(index, best);
             assertThat(index.follow(tip, 100)).isTrue();
             assertHasExactly(index, trunk);
@@ -269,7 +269,7 @@ final class IndexTest {
         Address other = new Address(Bytes.fromHex("0123456789abcdef" + "ff".repeat(12)));
         Block block = TestBlocks.block(tip, 9, 0, List.of(paymentTo(one, 1), paymentTo(other, 2), paymentTo(one, 3)));
         blocks.append(List.of(block));
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(block.id(), 100);
 
             for (Address address : List.of(one, other)) {
@@ -286,7 +286,7 @@ final class IndexTest {
     }
 
     /** The index answers as if it had followed this chain only. */
-    private void assertHasExactly(Index index, List<Block> chain) {
+    private void assertHasExactly(DiskIndex index, List<Block> chain) {
         assertKnows(index, chain);
         trunk.stream()
                 .filter(block -> !chain.contains(block))
@@ -315,7 +315,7 @@ final class IndexTest {
                         reference(number, payment, "too late")));
         Block last = TestBlocks.block(next.id(), 10, 0, List.of(reference(number + 8, payment, "later still")));
         blocks.append(List.of(next, last));
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
             assertThat(references(index, payer, payment))
                     .as("without a reference")
@@ -335,7 +335,7 @@ final class IndexTest {
         Block abandoned = TestBlocks.block(tip, 9, 0, List.of(reference(number, payment, "old")));
         Block best = TestBlocks.block(tip, 9, 1, List.of(reference(number + 8, payment, "new")));
         blocks.append(List.of(abandoned, best));
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(abandoned.id(), 100);
             assertThat(index.reference(payment.id(), payment.sender())).contains("old");
 
@@ -352,7 +352,7 @@ final class IndexTest {
         Transaction payment = trunk.get(0).transactions().get(0);
         plant(tables -> tables.addReference(payment.id(), payment.sender(), new ChainPosition(Height.of(2), 1)));
 
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.reference(payment.id(), payment.sender())).isEmpty();
             assertThat(index.height()).isEqualTo(Height.GENESIS);
         }
@@ -360,7 +360,7 @@ final class IndexTest {
 
     @Test
     void theIndexOfAnOlderReleaseIsRebuiltWithoutAWarning() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
         }
         SmallFile mark = new SmallFile(folder.resolve("index.clean"), reports);
@@ -382,7 +382,7 @@ final class IndexTest {
     }
 
     /** The reference in each line that this payment has in the history of an address. */
-    private static List<Optional<String>> references(Index index, Address address, Transaction payment) {
+    private static List<Optional<String>> references(DiskIndex index, Address address, Transaction payment) {
         return index.history(address, 1_000, ChainPosition.END).stream()
                 .filter(line -> line.transaction().equals(Optional.of(payment)))
                 .map(HistoryLine::reference)
@@ -393,21 +393,21 @@ final class IndexTest {
     void anIndexWithoutRoomForItsMarkIsClosedAndRebuilt() throws IOException {
         Path inTheWay =
                 Files.createDirectories(folder.resolve("index.clean.new").resolve("full"));
-        Index index = open();
+        DiskIndex index = open();
         index.follow(tip, 100);
 
         index.close();
 
         assertThat(reports.lines()).singleElement().asString().contains("could not be marked as clean");
         Files.delete(inTheWay);
-        try (Index again = open()) {
+        try (DiskIndex again = open()) {
             assertThat(again.height()).isEqualTo(Height.GENESIS);
         }
     }
 
     @Test
     void itMovesInSmallStepsIfToldTo() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.follow(tip, 3)).isFalse();
             assertThat(index.height()).isEqualTo(Height.of(3));
             assertThat(index.follow(tip, 3)).isFalse();
@@ -420,7 +420,7 @@ final class IndexTest {
     @Test
     void itWaitsForBlocksThatAreNotOnDiskYet() throws IOException {
         Block next = TestBlocks.block(tip, 9, 0, List.of());
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.follow(next.id(), 100)).isFalse();
             blocks.append(List.of(next));
 
@@ -430,11 +430,11 @@ final class IndexTest {
 
     @Test
     void afterACleanCloseItIsNotRebuilt() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
         }
 
-        try (Index again = open()) {
+        try (DiskIndex again = open()) {
             assertThat(again.height()).isEqualTo(Height.of(8));
             assertKnows(again, trunk);
         }
@@ -443,7 +443,7 @@ final class IndexTest {
 
     @Test
     void afterACrashItIsRebuiltWithoutAWarning() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
         }
         Files.delete(folder.resolve("index.clean"));
@@ -455,7 +455,7 @@ final class IndexTest {
     @Test
     void deletedFilesAreRebuilt() throws IOException {
         for (Path file : IndexTables.files(folder.resolve("index"))) {
-            try (Index index = open()) {
+            try (DiskIndex index = open()) {
                 index.follow(tip, 100);
             }
             Files.delete(file);
@@ -469,7 +469,7 @@ final class IndexTest {
         Random chance = new Random(5);
         for (Path file : IndexTables.files(folder.resolve("index"))) {
             for (int round = 0; round < 4; round++) {
-                try (Index index = open()) {
+                try (DiskIndex index = open()) {
                     index.follow(tip, 100);
                 }
                 byte[] bytes = Files.readAllBytes(file);
@@ -488,7 +488,7 @@ final class IndexTest {
         Transaction first = trunk.get(0).transactions().get(0);
         plant(tables -> tables.addPlace(first.id(), new ChainPosition(Height.of(2), 0)));
 
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.transaction(first.id())).isEmpty();
             assertThat(index.height()).isEqualTo(Height.GENESIS);
             index.follow(tip, 100);
@@ -509,7 +509,7 @@ final class IndexTest {
                 .orElseThrow();
         plant(tables -> tables.addLine(rich, new ChainPosition(Height.of(2), foreign)));
 
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             assertThat(index.history(rich, 1_000, ChainPosition.END)).isEmpty();
             index.follow(tip, 100);
             assertThat(index.history(rich, 1_000, ChainPosition.END)).isEqualTo(linesByHand(trunk, rich));
@@ -518,7 +518,7 @@ final class IndexTest {
 
     @Test
     void anIndexThatKeepsFailingRecoversOnceTheDiskWorks() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             Path obstacle = failAtOnce();
 
             for (int i = 0; i < 10; i++) {
@@ -544,7 +544,7 @@ final class IndexTest {
 
     @Test
     void pausesGrowToTenMinutes() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             Path obstacle = failAtOnce();
             List<Long> pauses = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
@@ -561,7 +561,7 @@ final class IndexTest {
     @Test
     void anAnswerThatLacksADamagedBlockSaysSo() throws IOException {
         Address rich = TestBlocks.person(1);
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
             HistoryLine oldest = index.history(rich, 1_000, ChainPosition.END).stream()
                     .reduce((newer, older) -> older)
@@ -581,7 +581,7 @@ final class IndexTest {
 
     @Test
     void aClockThatIsSetBackDoesNotProlongAPause() throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             Path obstacle = failAtOnce();
             index.follow(tip, 100);
             removeObstacle(obstacle);
@@ -604,18 +604,18 @@ final class IndexTest {
         Files.delete(obstacle.getParent());
     }
 
-    private Index open() throws IOException {
-        return new Index(
+    private DiskIndex open() throws IOException {
+        return new DiskIndex(
                 folder.resolve("index"),
                 blocks,
                 TestBlocks.SPEC,
                 reports,
-                new Index.Environment(() -> now, ForkJoinPool.commonPool()));
+                new DiskIndex.Environment(() -> now, ForkJoinPool.commonPool()));
     }
 
     /** Changes the tables without the index, and sets a matching clean mark. */
     private void plant(Consumer<IndexTables> change) throws IOException {
-        try (Index index = open()) {
+        try (DiskIndex index = open()) {
             index.follow(tip, 100);
         }
         CleanShutdownMark mark = new CleanShutdownMark(
@@ -629,7 +629,7 @@ final class IndexTest {
 
     /** The index is empty at first, and returns the same answers as before once it has followed the chain. */
     private void assertMadeAgain(DiskReport.Kind kind) throws IOException {
-        try (Index again = open()) {
+        try (DiskIndex again = open()) {
             assertThat(again.height()).isEqualTo(Height.GENESIS);
             assertThat(again.follow(tip, 100)).isTrue();
             assertKnows(again, trunk);
@@ -641,7 +641,7 @@ final class IndexTest {
         assertThat(reports.kinds()).contains(kind);
     }
 
-    private static void assertKnows(Index index, List<Block> chain) {
+    private static void assertKnows(DiskIndex index, List<Block> chain) {
         for (Block block : chain) {
             for (int i = 0; i < block.transactions().size(); i++) {
                 Transaction transaction = block.transactions().get(i);

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.Draft;
-import org.kindling.peer.shell.disk.FileAccess;
+import org.kindling.peer.shell.disk.files.Draft;
+import org.kindling.peer.shell.disk.files.FileAccess;
 
 /** Creates files that must not exist yet. A file is either complete and on disk, or it does not exist. */
 public final class NewFile {

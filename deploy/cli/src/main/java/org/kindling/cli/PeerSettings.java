@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.kindling.cli.option.Settings;
 import org.kindling.cli.option.StoredOptions;
 import org.kindling.cli.peer.PeerFolderProbe;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.announce.TrackerUrl;
 import picocli.CommandLine.Model.CommandSpec;

@@ -17,8 +17,8 @@ import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.peer.PeerFolderProbe;
-import org.kindling.peer.shell.disk.FolderLock;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.files.FolderLock;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -30,7 +30,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.RememberedPort;
 import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.NetworkSpec;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 
 /** A validator whose node key and wallet are encrypted. */
 @Tag("processes")

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;

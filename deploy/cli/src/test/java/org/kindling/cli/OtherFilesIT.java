@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 
 /** Commands touch only what they create. */
 final class OtherFilesIT {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.tracker.TrackerAdministration;
-import org.kindling.peer.shell.disk.FolderLock;
+import org.kindling.peer.shell.disk.files.FolderLock;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.shell.disk.SigningKeyFile;
+import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Slot;
 import org.slf4j.Logger;

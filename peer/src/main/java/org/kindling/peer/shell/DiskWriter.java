@@ -15,7 +15,7 @@ import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.StorageFault;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.Store;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 
 /**

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
-import org.kindling.peer.shell.disk.PrivateFiles;
+import org.kindling.peer.shell.disk.files.PrivateFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

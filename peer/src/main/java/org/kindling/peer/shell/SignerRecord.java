@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.peer.shell.disk.Draft;
+import org.kindling.peer.shell.disk.files.Draft;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Slot;

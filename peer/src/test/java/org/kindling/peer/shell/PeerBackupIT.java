@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.shell.disk.PeerBackup;
+import org.kindling.peer.shell.disk.store.PeerBackup;
 
 /** Copies of the data directory of a peer that writes blocks all the time. */
 final class PeerBackupIT {

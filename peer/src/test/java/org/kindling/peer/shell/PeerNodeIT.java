@@ -26,7 +26,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.disk.Location;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Amount;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;

@@ -10,7 +10,7 @@ import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.peer.lab.scenario.measure.Distribution;
-import org.kindling.peer.shell.disk.Store;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.InvariantBroken;

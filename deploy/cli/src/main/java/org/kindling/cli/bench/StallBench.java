@@ -24,8 +24,8 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.PeerFolder;
-import org.kindling.peer.shell.disk.Store;
+import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 

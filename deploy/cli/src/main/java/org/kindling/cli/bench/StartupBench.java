@@ -17,7 +17,7 @@ import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 
 /**
  * Measures how long a peer with a long ledger takes to start: after a clean stop and after {@code kill -9}. It is ready

@@ -21,7 +21,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.ledger.Height;

@@ -21,7 +21,7 @@ import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.consensus.stake.ProposerOrder;
 import org.kindling.peer.core.mempool.BlockTemplates;
 import org.kindling.peer.core.mempool.Mempool;
-import org.kindling.peer.shell.disk.Store;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;

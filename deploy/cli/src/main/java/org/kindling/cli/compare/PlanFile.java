@@ -22,7 +22,7 @@ import org.kindling.cli.node.Await;
 import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FailurePlan.Incident;
 import org.kindling.peer.lab.compare.FailurePlan.Kind;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.Printable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;

@@ -25,7 +25,7 @@ import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.node.Stopper;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.NetworkSpec;
 

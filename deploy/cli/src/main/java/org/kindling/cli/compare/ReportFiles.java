@@ -13,7 +13,7 @@ import org.kindling.cli.node.Await;
 import org.kindling.cli.option.OverwriteOption;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.FailurePlan;
-import org.kindling.peer.shell.disk.Draft;
+import org.kindling.peer.shell.disk.files.Draft;
 
 /** Writes the report of a comparison: an HTML page that contains everything, and parts of it for papers and slides. */
 final class ReportFiles {

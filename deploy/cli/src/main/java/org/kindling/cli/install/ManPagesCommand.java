@@ -7,7 +7,7 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.OverwriteOption;
-import org.kindling.peer.shell.disk.Draft;
+import org.kindling.peer.shell.disk.files.Draft;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -14,7 +14,7 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.ClassArchives;
 import org.kindling.cli.node.NativeCode;
-import org.kindling.peer.shell.disk.ScratchFolder;
+import org.kindling.peer.shell.disk.files.ScratchFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;

@@ -17,7 +17,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.wallet.PassphraseOption;
 import org.kindling.cli.wallet.WalletFile;
-import org.kindling.peer.shell.disk.NodeKeyFile;
+import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Recovery;

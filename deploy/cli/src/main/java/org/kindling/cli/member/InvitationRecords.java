@@ -13,8 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.cli.NewFile;
-import org.kindling.peer.shell.disk.FileAccess;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.FileAccess;
+import org.kindling.peer.shell.disk.files.TextFile;
 
 /**
  * The invitations that were created or approved with one data directory, one JSON object a line, without secrets.

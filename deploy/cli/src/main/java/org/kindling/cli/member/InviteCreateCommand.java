@@ -12,7 +12,7 @@ import org.kindling.cli.option.Count;
 import org.kindling.cli.option.Durations;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.peer.shell.disk.SpecFile;
+import org.kindling.peer.shell.disk.store.SpecFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;

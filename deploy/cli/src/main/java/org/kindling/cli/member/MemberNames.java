@@ -19,7 +19,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.Redaction;
 import org.kindling.cli.peer.Invitation;
 import org.kindling.cli.wallet.WalletFile;
-import org.kindling.peer.shell.disk.NodeKeyFile;
+import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;

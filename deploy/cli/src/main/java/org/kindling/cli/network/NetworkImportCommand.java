@@ -8,7 +8,7 @@ import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.ShellWord;
-import org.kindling.peer.shell.disk.NewerFormat;
+import org.kindling.peer.shell.disk.files.NewerFormat;
 import org.kindling.peer.shell.transfer.NetworkFile;
 import org.kindling.peer.shell.transfer.NetworkImport;
 import picocli.CommandLine.Command;

@@ -16,7 +16,7 @@ import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;

@@ -3,7 +3,7 @@ package org.kindling.cli.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.kindling.peer.shell.disk.ScratchFolder;
+import org.kindling.peer.shell.disk.files.ScratchFolder;
 
 /** Directories in the system's temporary directory, readable by their owner only. */
 public final class Folders {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.kindling.peer.shell.disk.ScratchFolder;
+import org.kindling.peer.shell.disk.files.ScratchFolder;
 
 /** Started processes and temporary directories, which must not outlive this process. */
 public final class Leftovers {

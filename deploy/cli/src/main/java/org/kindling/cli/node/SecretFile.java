@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
-import org.kindling.peer.shell.disk.PrivateFiles;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.PrivateFiles;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

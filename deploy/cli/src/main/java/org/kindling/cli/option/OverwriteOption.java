@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
-import org.kindling.peer.shell.disk.Draft;
+import org.kindling.peer.shell.disk.files.Draft;
 import picocli.CommandLine.Option;
 
 /** {@code --overwrite}, for commands whose output is made again from time to time. */

@@ -18,7 +18,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.SignerRecord;
-import org.kindling.peer.shell.disk.NodeKeyFile;
+import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Mixin;

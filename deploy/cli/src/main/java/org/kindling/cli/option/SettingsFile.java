@@ -8,7 +8,7 @@ import java.util.Properties;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 
 /** The format of settings files: that of {@link Properties}, in which several lines may set one key. */
 final class SettingsFile {

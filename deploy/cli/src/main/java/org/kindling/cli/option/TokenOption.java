@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.SecretFile;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.Printable;
 import picocli.CommandLine.Option;
 

@@ -8,7 +8,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.option.FolderOption;
-import org.kindling.peer.shell.disk.PeerBackup;
+import org.kindling.peer.shell.disk.store.PeerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -17,7 +17,7 @@ import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.ShellWord;
 import org.kindling.peer.boundary.Seed;
-import org.kindling.peer.shell.disk.Draft;
+import org.kindling.peer.shell.disk.files.Draft;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.IdentityReader;
 import picocli.CommandLine.Command;

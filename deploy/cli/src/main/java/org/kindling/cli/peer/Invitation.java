@@ -16,7 +16,7 @@ import org.kindling.cli.node.Await;
 import org.kindling.cli.node.SecretFile;
 import org.kindling.cli.option.InvalidOption;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;

@@ -10,8 +10,8 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.node.Await;
 import org.kindling.cli.node.FileFailure;
 import org.kindling.cli.node.SecretFile;
-import org.kindling.peer.shell.disk.NewerFormat;
-import org.kindling.peer.shell.disk.NodeKeyFile;
+import org.kindling.peer.shell.disk.files.NewerFormat;
+import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 
 /** The node key of a peer, which can have a passphrase like a wallet. */

@@ -9,7 +9,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.SecretFile;
 import org.kindling.cli.option.ShellWord;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
 import picocli.CommandLine.Model.CommandSpec;

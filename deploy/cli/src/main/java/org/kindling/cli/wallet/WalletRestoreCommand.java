@@ -10,7 +10,7 @@ import org.kindling.cli.ExitCode;
 import org.kindling.cli.NewFile;
 import org.kindling.cli.Printer;
 import org.kindling.cli.node.SecretFile;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -12,7 +12,7 @@ import org.kindling.cli.node.SecretFile;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
-import org.kindling.peer.shell.disk.TextFile;
+import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import picocli.CommandLine.Command;

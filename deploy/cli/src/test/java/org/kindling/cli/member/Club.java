@@ -23,7 +23,7 @@ import org.kindling.cli.peer.Invitation;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.NodeKeyFile;
+import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.tracker.Patience;
 
 /** A private network whose peers and commands run in this process. The peer "me" carries the founding validator. */

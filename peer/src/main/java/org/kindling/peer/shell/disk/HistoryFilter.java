@@ -14,7 +14,7 @@ public record HistoryFilter(Optional<HistoryLine.Kind> kind, Instant since, Inst
     /** Selects every line. */
     public static final HistoryFilter ALL = new HistoryFilter(Optional.empty(), Instant.MIN, Instant.MAX);
 
-    boolean selects(HistoryLine line) {
+    public boolean selects(HistoryLine line) {
         return kind.map(line.kind()::equals).orElse(true)
                 && !line.time().isBefore(since)
                 && !line.time().isAfter(until);

@@ -59,7 +59,7 @@ public record HistoryLine(
     }
 
     /** A line without a reference. */
-    HistoryLine(
+    public HistoryLine(
             ChainPosition position,
             BlockHeader header,
             Optional<Transaction> transaction,
@@ -68,7 +68,7 @@ public record HistoryLine(
         this(position, header, transaction, sent, received, Optional.empty());
     }
 
-    HistoryLine withReference(String text) {
+    public HistoryLine withReference(String text) {
         return new HistoryLine(position, header, transaction, sent, received, Optional.of(text), block, subject);
     }
 

@@ -21,19 +21,19 @@ public record IndexProgress(Height height, Phase phase, String cause, Instant ne
         FAILED
     }
 
-    static IndexProgress following(Height height) {
+    public static IndexProgress following(Height height) {
         return new IndexProgress(height, Phase.FOLLOWING, "", Instant.EPOCH);
     }
 
-    static IndexProgress rebuilding(String cause) {
+    public static IndexProgress rebuilding(String cause) {
         return new IndexProgress(Height.GENESIS, Phase.REBUILDING, cause, Instant.EPOCH);
     }
 
-    static IndexProgress failed(String cause, Instant nextTry) {
+    public static IndexProgress failed(String cause, Instant nextTry) {
         return new IndexProgress(Height.GENESIS, Phase.FAILED, cause, nextTry);
     }
 
-    IndexProgress at(Height reached) {
+    public IndexProgress at(Height reached) {
         return reached.equals(height)
                 ? this
                 : new IndexProgress(reached, phase == Phase.FAILED ? Phase.REBUILDING : phase, cause, Instant.EPOCH);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.PeerFolder;
+import org.kindling.peer.shell.disk.store.PeerFolder;
 
 /** What {@code /v1/status} says about damaged files and an index that cannot be written. */
 final class DiskHealthIT {

@@ -16,6 +16,14 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.disk.log.ChannelFile;
+import org.kindling.peer.shell.disk.log.FaultyFile;
+import org.kindling.peer.shell.disk.log.FrameLog;
+import org.kindling.peer.shell.disk.log.FrameScan;
+import org.kindling.peer.shell.disk.log.LogFile;
+import org.kindling.peer.shell.disk.log.LogFrame;
+import org.kindling.peer.shell.disk.log.LogHeader;
+import org.kindling.peer.shell.disk.log.LogOpening;
 
 /**
  * Power cut: unsynced writes may be lost, torn or reordered; what was synced before exists, and nothing that was

@@ -16,6 +16,8 @@ import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.peer.core.consensus.HeaderRules;
 import org.kindling.peer.core.consensus.pow.Retarget;
 import org.kindling.peer.core.consensus.pow.WorkNetwork;
+import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.MountainRange;

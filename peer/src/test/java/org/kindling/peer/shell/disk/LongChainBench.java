@@ -11,6 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
 

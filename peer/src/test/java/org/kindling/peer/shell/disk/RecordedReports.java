@@ -5,7 +5,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Records disk reports. */
-final class RecordedReports implements Consumer<DiskReport> {
+public final class RecordedReports implements Consumer<DiskReport> {
     private final List<DiskReport> heard = new CopyOnWriteArrayList<>();
 
     @Override
@@ -13,16 +13,16 @@ final class RecordedReports implements Consumer<DiskReport> {
         heard.add(report);
     }
 
-    List<DiskReport.Kind> kinds() {
+    public List<DiskReport.Kind> kinds() {
         return heard.stream().map(DiskReport::kind).toList();
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return heard.stream().map(DiskReport::line).toList();
     }
 
     /** Reports that need no attention. */
-    List<String> ordinary() {
+    public List<String> ordinary() {
         return heard.stream()
                 .filter(DiskReport::isOrdinary)
                 .map(DiskReport::line)

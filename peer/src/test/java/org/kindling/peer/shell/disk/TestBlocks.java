@@ -22,8 +22,8 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /** Well-formed but unchecked blocks for storage tests, the same in every process. */
-final class TestBlocks {
-    static final NetworkSpec SPEC = new NetworkSpec(
+public final class TestBlocks {
+    public static final NetworkSpec SPEC = new NetworkSpec(
             "disk-test",
             1_700_000_000_000L,
             "tst",
@@ -32,7 +32,7 @@ final class TestBlocks {
             Amount.of(50),
             Amount.of(1),
             List.of());
-    static final Hash GENESIS = Hash.sha256(new byte[] {1});
+    public static final Hash GENESIS = Hash.sha256(new byte[] {1});
 
     private static final PublicKey[] KEYS = new PublicKey[8];
 
@@ -47,17 +47,17 @@ final class TestBlocks {
     private TestBlocks() {}
 
     /** One of eight accounts. */
-    static Address person(int number) {
+    public static Address person(int number) {
         return Address.of(KEYS[Math.floorMod(number, KEYS.length)]);
     }
 
     /** Account n pays account n+1; every number gives another transaction. */
-    static Transaction transaction(int number) {
+    public static Transaction transaction(int number) {
         return transaction(
                 number, new Payload.Transfer(List.of(new Payment(person(number + 1), Amount.of(1 + number % 100)))));
     }
 
-    static Transaction transaction(int number, Payload payload) {
+    public static Transaction transaction(int number, Payload payload) {
         byte[] signature = new byte[Signature.SIZE];
         ByteBuffer.wrap(signature).putInt(number);
         TransactionBody body = new TransactionBody(
@@ -72,11 +72,11 @@ final class TestBlocks {
     }
 
     /** A block on this parent; another branch number gives another block. */
-    static Block block(Hash parent, long height, int branch, List<Transaction> transactions) {
+    public static Block block(Hash parent, long height, int branch, List<Transaction> transactions) {
         return block(parent, height, branch, transactions, Hash.ZERO, MountainRange.EMPTY);
     }
 
-    static Block block(
+    public static Block block(
             Hash parent,
             long height,
             int branch,
@@ -99,11 +99,11 @@ final class TestBlocks {
     }
 
     /** A chain from height 1 on, with this many transactions in each block. */
-    static List<Block> chain(int blocks, int transactionsEach) {
+    public static List<Block> chain(int blocks, int transactionsEach) {
         return branch(GENESIS, 1, blocks, 0, transactionsEach);
     }
 
-    static List<Block> branch(Hash parent, long firstHeight, int blocks, int branch, int transactionsEach) {
+    public static List<Block> branch(Hash parent, long firstHeight, int blocks, int branch, int transactionsEach) {
         List<Block> chain = new ArrayList<>();
         Hash tip = parent;
         for (int i = 0; i < blocks; i++) {

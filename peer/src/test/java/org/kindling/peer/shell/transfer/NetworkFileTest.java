@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.shell.disk.LongChain;
-import org.kindling.peer.shell.disk.NewerFormat;
-import org.kindling.peer.shell.disk.PeerFolder;
-import org.kindling.peer.shell.disk.Store;
+import org.kindling.peer.shell.disk.files.NewerFormat;
+import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 
 /** Moving a network in a file, and files that are not intact. */

@@ -1,0 +1,171 @@
+package org.kindling.peer.shell.disk.index;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.shell.disk.ChainPosition;
+import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * Derives history lines (amounts sent and received per address) from a block. Deterministic.
+ *
+ * <p>Stake that is locked or withdrawn also has a line at its {@link Bond} address. Rationale: the history of a
+ * validator's own address is full of rewards; unstaked amounts are easy to find among the few lines of the bond.
+ */
+final class HistoryLines {
+    /** One line in the history of one address. */
+    record Line(Address address, HistoryLine entry) {}
+
+    /** Amounts that left and arrived. */
+    private record Flow(Amount sent, Amount received) {
+        Flow plus(Flow other) {
+            return new Flow(sent.plus(other.sent), received.plus(other.received));
+        }
+    }
+
+    private HistoryLines() {}
+
+    /**
+     * @param reward units created with every block
+     * @param votes rewards for the votes in the block, by receiver
+     */
+    static List<Line> of(Block block, Amount reward, Map<Address, Amount> votes) {
+        List<Line> lines = new ArrayList<>();
+        Amount earned = reward;
+        int index = 0;
+        for (Transaction transaction : block.transactions()) {
+            ChainPosition position = new ChainPosition(block.height(), index++);
+            flows(transaction)
+                    .forEach((address, flow) ->
+                            lines.add(line(block, position, Optional.of(transaction), address, flow)));
+            earned = earned.plus(transaction.body().fee());
+        }
+        if (!earned.isZero()) {
+            ChainPosition position = new ChainPosition(block.height(), index);
+            lines.add(
+                    line(block, position, Optional.empty(), block.header().producer(), new Flow(Amount.ZERO, earned)));
+        }
+        int last = block.transactions().size() + 1;
+        for (Map.Entry<Address, Amount> vote : votes.entrySet()) {
+            ChainPosition position = new ChainPosition(block.height(), last++);
+            lines.add(line(block, position, Optional.empty(), vote.getKey(), new Flow(Amount.ZERO, vote.getValue())));
+        }
+        return lines;
+    }
+
+    /**
+     * Visits the address and position of each line of {@link #of}, in the same order.
+     *
+     * <p>Rationale: the index stores nothing else, and the amounts cost more than the positions.
+     */
+    static void forEachPosition(
+            Block block, Amount reward, Map<Address, Amount> votes, BiConsumer<Address, ChainPosition> visitor) {
+        boolean hasEarned = !reward.isZero();
+        int index = 0;
+        for (Transaction transaction : block.transactions()) {
+            forEachAddress(transaction, new ChainPosition(block.height(), index++), visitor);
+            hasEarned |= !transaction.body().fee().isZero();
+        }
+        if (hasEarned) {
+            visitor.accept(block.header().producer(), new ChainPosition(block.height(), index));
+        }
+        for (Address voter : votes.keySet()) {
+            visitor.accept(voter, new ChainPosition(block.height(), ++index));
+        }
+    }
+
+    private static void forEachAddress(
+            Transaction transaction, ChainPosition position, BiConsumer<Address, ChainPosition> visitor) {
+        if (transaction.body().payload() instanceof Payload.Transfer transfer
+                && transfer.payments().size() == 1
+                && !transfer.payments().get(0).to().equals(transaction.sender())) {
+            visitor.accept(transaction.sender(), position);
+            visitor.accept(transfer.payments().get(0).to(), position);
+            return;
+        }
+        for (Address address : flows(transaction).keySet()) {
+            visitor.accept(address, position);
+        }
+    }
+
+    private static Line line(
+            Block block, ChainPosition position, Optional<Transaction> transaction, Address address, Flow flow) {
+        return new Line(address, new HistoryLine(position, block.header(), transaction, flow.sent(), flow.received()));
+    }
+
+    private static Map<Address, Flow> flows(Transaction transaction) {
+        Map<Address, Flow> flows = new LinkedHashMap<>();
+        flows.put(transaction.sender(), new Flow(transaction.cost(), Amount.ZERO));
+        return transaction.body().payload().fold(new PayloadFlows(transaction.sender(), flows));
+    }
+
+    /** Adds what a payload moves to the flows of a transaction. */
+    private record PayloadFlows(Address sender, Map<Address, Flow> flows) implements Payload.Cases<Map<Address, Flow>> {
+        @Override
+        public Map<Address, Flow> transfer(Payload.Transfer transfer) {
+            for (Payment payment : transfer.payments()) {
+                flows.merge(payment.to(), new Flow(Amount.ZERO, payment.amount()), Flow::plus);
+            }
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> inscription(Payload.Inscription inscription) {
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> notarisation(Payload.Notarisation notarisation) {
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> stake(Payload.Stake stake) {
+            flows.put(Bond.of(sender, stake.validator()), new Flow(Amount.ZERO, stake.amount()));
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> unstake(Payload.Unstake unstake) {
+            flows.put(Bond.of(sender, unstake.validator()), new Flow(unstake.amount(), Amount.ZERO));
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> withdrawal(Payload.Withdrawal withdrawal) {
+            flows.merge(sender, new Flow(Amount.ZERO, withdrawal.amount()), Flow::plus);
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> goOn(Payload.GoOn goOn) {
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> join(Payload.Join join) {
+            return registered();
+        }
+
+        @Override
+        public Map<Address, Flow> changeMember(Payload.ChangeMember change) {
+            return registered();
+        }
+
+        private Map<Address, Flow> registered() {
+            flows.put(Members.REGISTRY, new Flow(Amount.ZERO, Amount.ZERO));
+            return flows;
+        }
+    }
+}

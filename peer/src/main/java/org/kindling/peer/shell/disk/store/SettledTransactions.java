@@ -1,0 +1,122 @@
+package org.kindling.peer.shell.disk.store;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.DroppedTransaction;
+import org.kindling.peer.boundary.Snapshot;
+import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * Finds own transactions that can be removed from the {@link OwnLog}: dropped ones, and those whose nonce was used, or
+ * which had expired, in both the newest snapshot and an earlier one that is final.
+ *
+ * <p>Rationale: a snapshot is taken every thousand blocks or so, so the log, which is read at every start, stays short.
+ *
+ * <p>A search looks at a few transactions after each write. Rationale: votes wait for the disk, too.
+ */
+final class SettledTransactions {
+    private static final int CHECKED_AT_ONCE = 500;
+
+    private Set<Hash> settledBefore = new HashSet<>();
+    /** The block of the snapshot in which these are settled. */
+    private Optional<Hash> base = Optional.empty();
+
+    private Height baseHeight = Height.GENESIS;
+    private List<DroppedTransaction> dropped = List.of();
+    private @Nullable Search search;
+
+    /** Compares the transactions in the log with this snapshot. */
+    private static final class Search {
+        private final Snapshot snapshot;
+        private final List<Hash> ids;
+        private final Map<Address, Long> nonces = new HashMap<>();
+        private final Set<Hash> settled = new HashSet<>();
+        private int checked;
+
+        Search(Snapshot snapshot, List<Hash> ids) {
+            this.snapshot = snapshot;
+            this.ids = ids;
+        }
+
+        boolean isDone() {
+            return checked == ids.size();
+        }
+
+        void check(OwnLog own) throws IOException {
+            int end = Math.min(ids.size(), checked + CHECKED_AT_ONCE);
+            check(own.find(ids.subList(checked, end)));
+            checked = end;
+        }
+
+        void check(List<Transaction> transactions) {
+            for (Transaction transaction : transactions) {
+                long nextNonce = nonces.computeIfAbsent(
+                        transaction.sender(),
+                        sender -> snapshot.state().account(sender).nonce());
+                if (transaction.body().nonce() < nextNonce
+                        || transaction.body().expiry().compareTo(snapshot.height()) < 0) {
+                    settled.add(transaction.id());
+                }
+            }
+        }
+    }
+
+    /** Uses this snapshot as the one that later ones are compared with. */
+    void note(Snapshot snapshot, List<Transaction> own) {
+        Search first = new Search(snapshot, List.of());
+        first.check(own);
+        settledBefore = first.settled;
+        startAt(snapshot);
+    }
+
+    private void startAt(Snapshot snapshot) {
+        base = Optional.of(snapshot.block());
+        baseHeight = snapshot.height();
+    }
+
+    /** Replaces the list of dropped transactions. */
+    void dropped(List<DroppedTransaction> latest) {
+        dropped = latest;
+    }
+
+    /** Starts to remove from the log what is settled in this snapshot and was in an earlier, final one. */
+    void forget(StoredEntry.StateSnapshot entry, OwnLog own) throws IOException {
+        while (search != null) {
+            proceed(own);
+        }
+        if (base.isEmpty() || !base.equals(entry.earlier())) {
+            settledBefore = new HashSet<>();
+        } else if (baseHeight.isAbove(entry.settled())) {
+            return;
+        }
+        startAt(entry.snapshot());
+        search = new Search(entry.snapshot(), own.ids());
+    }
+
+    /** Continues the removal, if there is one. */
+    void proceed(OwnLog own) throws IOException {
+        Search current = search;
+        if (current == null) {
+            return;
+        }
+        current.check(own);
+        if (current.isDone()) {
+            search = null;
+            settledBefore.retainAll(current.settled);
+            dropped.stream().map(DroppedTransaction::id).filter(own::contains).forEach(settledBefore::add);
+            own.forget(settledBefore);
+            current.settled.removeAll(settledBefore);
+            settledBefore = current.settled;
+        }
+    }
+}

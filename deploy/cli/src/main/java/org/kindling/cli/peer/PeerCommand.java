@@ -32,7 +32,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerService;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.api.CapsuleMint;
+import org.kindling.peer.shell.api.route.CapsuleMint;
 import org.kindling.peer.shell.disk.files.FolderLock;
 import org.kindling.peer.shell.disk.files.NewerFormat;
 import org.kindling.protocol.announce.TrackerUrl;

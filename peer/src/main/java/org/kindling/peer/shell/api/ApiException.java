@@ -2,6 +2,7 @@ package org.kindling.peer.shell.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.protocol.Slug;
 
 /** The API responded with a problem. */

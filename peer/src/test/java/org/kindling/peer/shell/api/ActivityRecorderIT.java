@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.api.route.ActivityRecorder;
 import org.kindling.protocol.ledger.Address;
 
 /** The activity of a real peer; the test takes most samples itself. */

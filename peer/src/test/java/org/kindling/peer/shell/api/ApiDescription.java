@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import org.yaml.snakeyaml.Yaml;
 
 /** The OpenAPI document, against which responses are checked. */
-final class ApiDescription {
+public final class ApiDescription {
     private static final String SCHEMAS = "#/components/schemas/";
     private static final String PARAMETERS = "#/components/parameters/";
     private static final String RESPONSES = "#/components/responses/";
@@ -27,7 +27,7 @@ final class ApiDescription {
     private final Set<String> seen = new LinkedHashSet<>();
 
     /** As served by the API. */
-    ApiDescription(String yaml) {
+    public ApiDescription(String yaml) {
         Map<String, Object> read = new Yaml().load(yaml);
         document = new JsonObject(read);
     }
@@ -72,7 +72,7 @@ final class ApiDescription {
     /**
      * Fails unless this response is documented for this operation: its status, its type and, if it is JSON, its schema.
      */
-    void holdAgainst(String method, String path, RawResponse answer) {
+    public void holdAgainst(String method, String path, RawResponse answer) {
         JsonObject operation =
                 document.getJsonObject("paths").getJsonObject(path).getJsonObject(method.toLowerCase(Locale.ROOT));
         JsonObject responses = operation.getJsonObject("responses");

@@ -42,9 +42,9 @@ import org.kindling.tracker.gate.ConnectionLimiter;
 /**
  * One real peer of a network of its own, with its API on a free loopback port. One account owns all units at genesis.
  */
-final class ApiFixture implements AutoCloseable {
-    static final KeyPair RICH = key(210);
-    static final Address POOR = Address.of(key(211).publicKey());
+public final class ApiFixture implements AutoCloseable {
+    public static final KeyPair RICH = key(210);
+    public static final Address POOR = Address.of(key(211).publicKey());
     static final long WEALTH = 1_000_000;
 
     /** Prevents an endless wait on a busy machine. */
@@ -53,8 +53,8 @@ final class ApiFixture implements AutoCloseable {
     private static final double HASHES_PER_SECOND = 200;
     private static final long INTERVAL_MILLIS = 500;
 
-    final NetworkSpec spec;
-    final PeerNode node;
+    public final NetworkSpec spec;
+    public final PeerNode node;
     final ApiServer server;
     private final Facilities facilities = Facilities.open();
 
@@ -73,24 +73,24 @@ final class ApiFixture implements AutoCloseable {
         return settle(ApiServer.start(facilities.vertx(), node, ApiOptions.loopback(0, node.apiToken()), limits));
     }
 
-    ApiServer serve(PeerAccess access) throws Exception {
+    public ApiServer serve(PeerAccess access) throws Exception {
         return settle(ApiServer.start(facilities.vertx(), access, ApiOptions.loopback(0, node.apiToken())));
     }
 
-    ApiServer serve(ApiOptions options) throws Exception {
+    public ApiServer serve(ApiOptions options) throws Exception {
         return settle(ApiServer.start(facilities.vertx(), node, options));
     }
 
-    static ApiFixture mining(Path folder) throws Exception {
+    public static ApiFixture mining(Path folder) throws Exception {
         return new ApiFixture(PeerOptions.in(folder).mining());
     }
 
-    static ApiFixture idle(Path folder) throws Exception {
+    public static ApiFixture idle(Path folder) throws Exception {
         return new ApiFixture(PeerOptions.in(folder));
     }
 
     /** The only validator of its network: it makes a block every half a second, and its vote alone makes them final. */
-    static ApiFixture validating(Path folder) throws Exception {
+    public static ApiFixture validating(Path folder) throws Exception {
         return founding(folder, List.of(ValidatorNetworkFixture.in(folder, 1_000)));
     }
 
@@ -98,7 +98,7 @@ final class ApiFixture implements AutoCloseable {
      * The same, but three quarters of the stake belong to a validator that is offline. The owner of the rich account
      * may declare it permanently offline.
      */
-    static ApiFixture outvoted(Path folder) throws Exception {
+    public static ApiFixture outvoted(Path folder) throws Exception {
         List<Voting.Founder> founders =
                 List.of(ValidatorNetworkFixture.in(folder, 1_000), ValidatorNetworkFixture.founder(key(212), 3_000));
         NetworkSpec network = ValidatorNetworkFixture.found(spec("founders"), founders);
@@ -106,7 +106,7 @@ final class ApiFixture implements AutoCloseable {
     }
 
     /** The only validator of a private network whose administrator is the owner of the rich account. */
-    static ApiFixture ofPrivateNetwork(Path folder) throws Exception {
+    public static ApiFixture ofPrivateNetwork(Path folder) throws Exception {
         NetworkSpec open =
                 ValidatorNetworkFixture.found(spec("club"), List.of(ValidatorNetworkFixture.in(folder, 1_000)));
         return new ApiFixture(
@@ -145,12 +145,12 @@ final class ApiFixture implements AutoCloseable {
     }
 
     /** The peer knows another one, which does not answer. */
-    static ApiFixture cutOff(Path folder) throws Exception {
+    public static ApiFixture cutOff(Path folder) throws Exception {
         return cutOff(folder, spec("loner"));
     }
 
     /** The same, in the network of an earlier peer in this folder. */
-    static ApiFixture cutOff(Path folder, NetworkSpec network) throws Exception {
+    public static ApiFixture cutOff(Path folder, NetworkSpec network) throws Exception {
         Door deserted = new Door(NodeId.of(RICH.publicKey()), new Endpoint("127.0.0.1", 1));
         return new ApiFixture(PeerOptions.in(folder).knowing(List.of(deserted)), network);
     }
@@ -181,11 +181,11 @@ final class ApiFixture implements AutoCloseable {
         return KeyPair.fromSeed(Bytes.wrap(seed));
     }
 
-    TransactionBody order(NetworkSpec network, long nonce, long units) {
+    public TransactionBody order(NetworkSpec network, long nonce, long units) {
         return order(network, nonce, units, Height.of(10_000));
     }
 
-    TransactionBody order(NetworkSpec network, long nonce, long units, Height expiry) {
+    public TransactionBody order(NetworkSpec network, long nonce, long units, Height expiry) {
         return new TransactionBody(
                 network.id(),
                 network.branch(),
@@ -196,11 +196,11 @@ final class ApiFixture implements AutoCloseable {
                 Payload.Transfer.to(POOR, Amount.of(units)));
     }
 
-    Transaction payment(long nonce) {
+    public Transaction payment(long nonce) {
         return order(spec, nonce, 100).sign(RICH);
     }
 
-    static String body(Transaction transaction) {
+    public static String body(Transaction transaction) {
         return body(LedgerCodec.encode(transaction));
     }
 
@@ -215,16 +215,16 @@ final class ApiFixture implements AutoCloseable {
     }
 
     /** A valid request to this API; its parts can be changed. */
-    RawRequest request(String method, String path) {
+    public RawRequest request(String method, String path) {
         return new RawRequest(address(), method, path);
     }
 
-    RawResponse get(String path) throws Exception {
+    public RawResponse get(String path) throws Exception {
         return request("GET", path).send();
     }
 
     /** A change, with the token. */
-    RawResponse post(String path, String body) throws Exception {
+    public RawResponse post(String path, String body) throws Exception {
         return change(path).body(body.getBytes(UTF_8)).send();
     }
 
@@ -239,7 +239,7 @@ final class ApiFixture implements AutoCloseable {
     }
 
     /** Waits until this holds for the peer; checks again at each of its facts. */
-    void until(Function<PeerView, Boolean> claim) throws Exception {
+    public void until(Function<PeerView, Boolean> claim) throws Exception {
         CompletableFuture<Boolean> held = new CompletableFuture<>();
         PeerAccess.Subscription subscription = node.listen(fact -> look(claim, held));
         try {
@@ -258,7 +258,7 @@ final class ApiFixture implements AutoCloseable {
         });
     }
 
-    static <T> T settle(Future<T> future) throws Exception {
+    public static <T> T settle(Future<T> future) throws Exception {
         return future.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, SECONDS);
     }
 

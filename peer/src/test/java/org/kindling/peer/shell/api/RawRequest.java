@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** An HTTP/1.1 request as raw text, because clients refuse to send some of what this API must withstand. */
-final class RawRequest {
+public final class RawRequest {
     private static final int PATIENCE_MILLIS = 30_000;
 
     private final URI address;
@@ -19,7 +19,7 @@ final class RawRequest {
     private final Map<String, String> headers = new LinkedHashMap<>();
     private byte[] body = {};
 
-    RawRequest(URI address, String method, String path) {
+    public RawRequest(URI address, String method, String path) {
         this.address = address;
         this.method = method;
         this.path = path;
@@ -27,7 +27,7 @@ final class RawRequest {
         headers.put("Connection", "close");
     }
 
-    RawRequest with(String header, String value) {
+    public RawRequest with(String header, String value) {
         headers.put(header, value);
         return this;
     }
@@ -43,7 +43,7 @@ final class RawRequest {
     }
 
     /** Sends it and reads the response to its end. */
-    RawResponse send() throws IOException {
+    public RawResponse send() throws IOException {
         try (Socket socket = open()) {
             return RawResponse.read(socket.getInputStream().readAllBytes());
         }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A response: status, headers with case-insensitive names, body. */
-record RawResponse(int status, Map<String, String> headers, byte[] body) {
+public record RawResponse(int status, Map<String, String> headers, byte[] body) {
     static RawResponse read(byte[] all) {
         String text = new String(all, ISO_8859_1);
         int end = text.indexOf("\r\n\r\n");
@@ -26,20 +26,20 @@ record RawResponse(int status, Map<String, String> headers, byte[] body) {
                 Integer.parseInt(head[0].split(" ", -1)[1]), headers, Arrays.copyOfRange(all, end + 4, all.length));
     }
 
-    String header(String name) {
+    public String header(String name) {
         return headers.getOrDefault(name, "");
     }
 
-    String text() {
+    public String text() {
         return new String(body, UTF_8);
     }
 
-    JsonObject json() {
+    public JsonObject json() {
         return new JsonObject(text());
     }
 
     /** The fault code; empty if this is not a problem. */
-    String fault() {
+    public String fault() {
         return header("Content-Type").equals("application/problem+json") ? json().getString("fault", "") : "";
     }
 }

@@ -1,0 +1,74 @@
+package org.kindling.peer.shell.api.json;
+
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.AbsentKey;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.ledger.Amount;
+
+/** How long a validator that has withdrawn its stake must still vote, as JSON. */
+public final class ExitShape {
+    private static final long MILLIS = 1_000;
+
+    private ExitShape() {}
+
+    /**
+     * For the validator of this peer; empty if it has a stake, or never had one.
+     *
+     * @param absent the key that has voted here, if that is not the present one
+     */
+    static Optional<JsonObject> own(PeerView view, Optional<AbsentKey> absent) {
+        PeerView.Exit own = isShutOut(view)
+                ? new PeerView.Exit(PeerView.Exit.Stage.DONE, Amount.ZERO, 0)
+                : view.exit(view.ownValidator().key());
+        boolean isOtherKeyNeeded = absent.isPresent()
+                && absent.get()
+                        .key()
+                        .map(view::exit)
+                        .filter(exit -> exit.stage() == PeerView.Exit.Stage.DONE)
+                        .isEmpty();
+        boolean isMisleading = own.stage() == PeerView.Exit.Stage.DONE && isOtherKeyNeeded;
+        return view.hasBeenValidator() && !isMisleading ? of(view, own) : Optional.empty();
+    }
+
+    /** Whether members have said that the ledger no longer counts this peer; its own ledger never gets that far. */
+    static boolean isShutOut(PeerView view) {
+        return view.spec().membership().isPrivate()
+                && view.membership().refusal().equals(Optional.of(Fault.NOT_A_MEMBER));
+    }
+
+    /** Empty while the validator has a stake. */
+    public static Optional<JsonObject> of(PeerView view, PeerView.Exit exit) {
+        if (exit.stage() == PeerView.Exit.Stage.STAYS) {
+            return Optional.empty();
+        }
+        JsonObject shape = new JsonObject().put("state", Slug.of(exit.stage())).put("words", words(view, exit));
+        return Optional.of(
+                exit.stage() == PeerView.Exit.Stage.NEEDED ? shape.put("secondsLeft", seconds(exit)) : shape);
+    }
+
+    /** Rounded up. */
+    public static long seconds(PeerView.Exit exit) {
+        return (exit.millisLeft() + MILLIS - 1) / MILLIS;
+    }
+
+    private static String words(PeerView view, PeerView.Exit exit) {
+        boolean isAppointed = view.spec().membership().isOn();
+        String leaves = isAppointed ? "is no longer appointed" : "has taken back its stake";
+        return switch (exit.stage()) {
+            case STAYS -> isAppointed ? "is appointed" : "has a stake";
+            case NEEDED ->
+                leaves + " and must stay online for about " + seconds(exit) + " s more"
+                        + (view.finality().isStalled() ? " after blocks become final again" : "")
+                        + ": until then its votes are needed to make blocks final";
+            case LAST ->
+                leaves
+                        + (isAppointed
+                                ? ", but no other validator is: it must stay online until another one is appointed"
+                                : ", but no other validator has one: it must stay online until another one has");
+            case DONE -> "has left: its votes are not needed any more, and its peer may stop";
+        };
+    }
+}

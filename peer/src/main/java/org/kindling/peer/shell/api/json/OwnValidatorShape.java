@@ -1,0 +1,108 @@
+package org.kindling.peer.shell.api.json;
+
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.protocol.Slug;
+
+/** Whether this peer votes as a validator and, if it has a stake but does not vote, why and what to do, as JSON. */
+final class OwnValidatorShape {
+    private OwnValidatorShape() {}
+
+    /** Why it does not vote; the names are those of the events that report it. */
+    private enum Obstacle {
+        TWIN_VALIDATOR(
+                "another process votes with the same key",
+                "stop the other copy for good, then start this peer again with --take-over"),
+        CLOCK_OFF("the clock of this machine differs from its neighbours'", "set the clock right"),
+        SIGNED_AHEAD(
+                "it has already voted for that time because its clock was wrong",
+                "wait, or stake on another key",
+                "wait, or have an administrator appoint another peer: kindling member promote KEY --role validator"),
+        GUILTY_VALIDATOR(
+                "its key was proven to have signed two contradicting votes",
+                "half of its stake is lost; withdraw the rest with kindling wallet unstake, then stake on a new key",
+                "this key never votes again; have an administrator appoint a peer with a new key (kindling invite create --role validator), then remove this one (kindling member revoke)"),
+        HISTORY_NEEDS_LINK(
+                "its data directory does not know what the key has signed, and there is no link to a peer that could tell",
+                "connect it to the network with --join CAPSULE or --tracker URL; it then continues by itself. If no other"
+                        + " peer exists any more, start it with --take-over and without --join"),
+        HISTORY_NEEDS_VALIDATORS(
+                "its data directory does not know what the key has signed, and too few other validators have voted since"
+                        + " the start to tell",
+                "start the other validators; it then continues by itself. If they have lost their disks too, start this"
+                        + " peer again with --take-over"),
+        HISTORY_ARRIVES(
+                "its data directory does not know what the key has signed, and earlier votes may still arrive",
+                "wait about ten checkpoints; it then continues by itself"),
+        HISTORY_NEEDS_OPERATOR(
+                "its data directory does not know what the key has signed, and no other validator does, because its votes"
+                        + " alone decide",
+                "start the latest data directory again. If it is lost, connect this peer to the one with the highest"
+                        + " block, then start it again with --take-over; later blocks are lost, and peers that have them"
+                        + " will report a conflict");
+
+        private final String text;
+        private final String remedy;
+
+        /** The remedy in a network that appoints its validators. */
+        private final String remedyIfAppointed;
+
+        Obstacle(String text, String remedy) {
+            this(text, remedy, remedy);
+        }
+
+        Obstacle(String text, String remedy, String remedyIfAppointed) {
+            this.remedyIfAppointed = remedyIfAppointed;
+            this.text = text;
+            this.remedy = remedy;
+        }
+
+        static Optional<Obstacle> of(PeerView.OwnValidator own) {
+            if (own.isGuilty()) {
+                return Optional.of(GUILTY_VALIDATOR);
+            }
+            if (own.hasTwin()) {
+                return Optional.of(TWIN_VALIDATOR);
+            }
+            if (own.isClockOff()) {
+                return Optional.of(CLOCK_OFF);
+            }
+            return own.silentUntilMillis() > 0 ? Optional.of(SIGNED_AHEAD) : of(own.historyWait());
+        }
+
+        private static Optional<Obstacle> of(PeerView.HistoryWait wait) {
+            return switch (wait) {
+                case NONE -> Optional.empty();
+                case LINK -> Optional.of(HISTORY_NEEDS_LINK);
+                case VALIDATORS -> Optional.of(HISTORY_NEEDS_VALIDATORS);
+                case OWN_VOTES -> Optional.of(HISTORY_ARRIVES);
+                case OPERATOR -> Optional.of(HISTORY_NEEDS_OPERATOR);
+            };
+        }
+    }
+
+    /** Empty if its key has no stake and was not proven guilty, or if the network has removed it. */
+    static Optional<JsonObject> of(PeerView view) {
+        PeerView.OwnValidator own = view.ownValidator();
+        if (own.stake().isZero() && !own.isGuilty() || ExitShape.isShutOut(view)) {
+            return Optional.empty();
+        }
+        JsonObject shape = new JsonObject().put("key", own.key().hex()).put("share", own.share());
+        return Optional.of(Obstacle.of(own)
+                .map(obstacle -> silent(shape, obstacle, own.silentUntilMillis())
+                        .put("remedy", view.spec().membership().isOn() ? obstacle.remedyIfAppointed : obstacle.remedy))
+                .orElseGet(() -> shape.put("votes", true).put("words", "votes")));
+    }
+
+    private static JsonObject silent(JsonObject shape, Obstacle obstacle, long untilMillis) {
+        String until = "";
+        if (obstacle == Obstacle.SIGNED_AHEAD) {
+            shape.put("until", JsonShapes.time(untilMillis));
+            until = " until " + JsonShapes.time(untilMillis);
+        }
+        return shape.put("votes", false)
+                .put("words", "does not vote" + until + ": " + obstacle.text)
+                .put("reason", Slug.of(obstacle));
+    }
+}

@@ -1,0 +1,82 @@
+package org.kindling.peer.shell.api.request;
+
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
+
+/**
+ * What the index has answered, and which blocks it contained then.
+ *
+ * @param height of the last indexed block
+ * @param block its id; empty if no block is indexed
+ */
+public record IndexAnswer<T>(T value, Height height, Optional<Hash> block) {
+    /** Newest blocks that are searched one by one. If the index is further behind, it is being rebuilt. */
+    public static final int NEWEST_BLOCKS_MAX = 32;
+
+    /** The answer, however few blocks are indexed. Fails if it needs a damaged block. */
+    public static <T> Future<IndexAnswer<T>> of(PeerAccess peer, Function<Index, T> query) {
+        return peer.<Future<IndexAnswer<T>>>askIndex(index -> {
+                    index.takeUnreadable();
+                    // The query comes first: if it finds damage, it deletes the index.
+                    T value = query.apply(index);
+                    Optional<Height> damaged = index.takeUnreadable();
+                    return damaged.isPresent()
+                            ? Future.failedFuture(ApiError.BLOCK_DAMAGED.rejection(
+                                    damaged.get().value()))
+                            : Future.succeededFuture(new IndexAnswer<>(value, index.height(), index.lastBlock()));
+                })
+                .compose(answer -> answer);
+    }
+
+    /**
+     * Asks the index and then the peer. Fails with {@link ApiError#INDEXING} unless the index contains the best chain
+     * up to the height that it had before, and nothing else.
+     */
+    public static <T, R> Future<R> complete(
+            PeerAccess peer, Function<Index, T> query, BiFunction<PeerView, IndexAnswer<T>, R> result) {
+        return attempt(peer, query, result)
+                // A change of the branch may have come between the steps.
+                .recover(failure -> failure instanceof RequestRejected
+                        ? attempt(peer, query, result)
+                        : Future.failedFuture(failure));
+    }
+
+    private static <T, R> Future<R> attempt(
+            PeerAccess peer, Function<Index, T> query, BiFunction<PeerView, IndexAnswer<T>, R> result) {
+        return peer.ask(view -> view.head().height())
+                .compose(head -> of(peer, query)
+                        .compose(answer -> peer.ask(view -> {
+                            answer.requireComplete(view, head);
+                            return result.apply(view, answer);
+                        })));
+    }
+
+    /** @param wanted height of the best chain before the index was asked */
+    void requireComplete(PeerView view, Height wanted) {
+        long reach = reach(view).value();
+        long head = view.head().height().value();
+        if (reach < height.value() || reach < Math.min(wanted.value(), head) || head - reach > NEWEST_BLOCKS_MAX) {
+            throw ApiError.INDEXING.rejection(reach, head);
+        }
+    }
+
+    /** The height up to which the indexed blocks are on the best chain; genesis if they fork too far below. */
+    public Height reach(PeerView view) {
+        Optional<Hash> id = block;
+        for (int above = 0; above <= NEWEST_BLOCKS_MAX && id.isPresent(); above++) {
+            if (view.isOnBestChain(id.get())) {
+                return Height.of(height.value() - above);
+            }
+            id = view.header(id.get()).map(BlockHeader::parent);
+        }
+        return Height.GENESIS;
+    }
+}

@@ -1,0 +1,52 @@
+package org.kindling.peer.shell.api.route;
+
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.CertificateCodec;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.LedgerCodec;
+
+/**
+ * Returns the proof of the latest final checkpoint, for clients that trust the validators but not this peer;
+ * {@link org.kindling.protocol.ledger.LightClient} verifies it.
+ */
+public record CertificateRoute(PeerAccess peer) {
+    private record Proof(BlockHeader header, Certificate certificate) {}
+
+    public void latest(RoutingContext context) {
+        ApiReply.with(
+                context,
+                peer.ask(CertificateRoute::proof),
+                proof -> shape(proof.orElseThrow(ApiError.NO_CERTIFICATE::rejection)));
+    }
+
+    private static Optional<Proof> proof(PeerView view) {
+        return view.certificate()
+                .filter(Certificate::fitsAMessage)
+                .flatMap(certificate -> view.header(
+                                certificate.content().target().block())
+                        .map(header -> new Proof(header, certificate)));
+    }
+
+    private static JsonObject shape(Proof proof) {
+        Certificate certificate = proof.certificate();
+        Checkpoint proven = certificate.content().source();
+        return new JsonObject()
+                .put("slot", proven.slot().value())
+                .put("block", proven.block().hex())
+                .put("signers", certificate.votes().size())
+                .put("voters", certificate.electorate().keys().size())
+                .put("header", Bytes.wrap(LedgerCodec.encode(proof.header())).hex())
+                .put(
+                        "certificate",
+                        Bytes.wrap(CertificateCodec.encode(certificate)).hex());
+    }
+}

@@ -1,0 +1,129 @@
+package org.kindling.peer.shell.api.route;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.state.StakeTransfer;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.json.ExitShape;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.disk.ChainPosition;
+import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/** What an address has staked on a validator, and what it has unstaked and not withdrawn yet. */
+public final class Stakes {
+    /** Transactions between the two that are searched, newest first; each costs reading a block. */
+    private static final int LINES_MAX = 1_000;
+
+    private final PeerAccess peer;
+    private final NetworkSpec spec;
+    private final StakeTransfer rules;
+
+    public Stakes(PeerAccess peer) {
+        this.peer = peer;
+        this.spec = peer.spec();
+        this.rules = new StakeTransfer(spec);
+    }
+
+    private record Leaving(Height unstaked, Amount units, Amount due) {}
+
+    /** @param shownExit progress of the validator's exit; empty while it has a stake */
+    private record Holding(
+            Height head,
+            Amount staked,
+            List<Leaving> leaving,
+            boolean isGuilty,
+            PeerView.Exit exit,
+            Optional<JsonObject> shownExit) {}
+
+    /** Responds with the stake of the address on the validator in the path. */
+    public void stake(RoutingContext context) {
+        if (!spec.voting().isOn()) {
+            throw ApiError.NO_VALIDATORS.rejection();
+        }
+        Address owner = Parameters.address(context, spec.addressPrefix());
+        PublicKey validator = new PublicKey(
+                Parameters.hash(context, "validator", "the key of a validator").bytes());
+        ApiReply.with(
+                context,
+                IndexAnswer.complete(
+                        peer,
+                        index -> index.history(Bond.of(owner, validator), LINES_MAX, ChainPosition.END),
+                        (view, lines) -> holding(view, owner, validator, lines)),
+                holding -> shape(owner, validator, holding));
+    }
+
+    private static Holding holding(
+            PeerView view, Address owner, PublicKey validator, IndexAnswer<List<HistoryLine>> lines) {
+        Stream<Height> newerThanIndex = LongStream.iterate(
+                        view.head().height().value(),
+                        height -> height > lines.height().value(),
+                        height -> height - 1)
+                .mapToObj(Height::of);
+        Stream<Height> indexed = lines.value().stream()
+                .filter(line -> !line.sent().isZero())
+                .map(line -> line.position().height());
+        List<Height> unstaked =
+                Stream.concat(newerThanIndex, indexed).distinct().toList();
+        List<Leaving> leaving = new ArrayList<>();
+        for (Height height : unstaked) {
+            Amount units = Bond.units(view.account(Bond.leaving(owner, validator, height)));
+            if (!units.isZero()) {
+                leaving.add(new Leaving(height, units, StakeTransfer.due(view::account, validator, units)));
+            }
+        }
+        PeerView.Exit exit = view.exit(validator);
+        return new Holding(
+                view.head().height(),
+                Bond.units(view.account(Bond.of(owner, validator))),
+                leaving,
+                StakeTransfer.isGuilty(view::account, validator),
+                exit,
+                ExitShape.of(view, exit));
+    }
+
+    private JsonObject shape(Address owner, PublicKey validator, Holding holding) {
+        JsonArray leaving = new JsonArray();
+        for (Leaving part : holding.leaving()) {
+            Height free = rules.firstFree(part.unstaked());
+            long blocks = Math.max(0, free.value() - holding.head().value() - 1);
+            leaving.add(new JsonObject()
+                    .put("unstakedAt", part.unstaked().value())
+                    .put("units", part.units().units())
+                    .put("due", part.due().units())
+                    .put("freeAt", free.value())
+                    .put("secondsLeft", seconds(blocks)));
+        }
+        JsonObject shape = new JsonObject()
+                .put("address", owner.text(spec.addressPrefix()))
+                .put("validator", validator.hex())
+                .put("staked", holding.staked().units())
+                .put("leastStake", spec.voting().staking().least().units())
+                .put("lockedSeconds", seconds(spec.voting().staking().lockedBlocks()))
+                .put("leaving", leaving)
+                .put("isGuilty", holding.isGuilty())
+                .put("stakedByAll", holding.exit().stake().units())
+                .put("exitSeconds", ExitShape.seconds(holding.exit()));
+        holding.shownExit().ifPresent(exit -> shape.put("exit", exit));
+        return shape;
+    }
+
+    private long seconds(long blocks) {
+        return (blocks * spec.blockIntervalMillis() + 999) / 1_000;
+    }
+}

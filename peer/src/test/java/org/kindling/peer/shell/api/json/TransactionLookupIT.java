@@ -1,0 +1,83 @@
+package org.kindling.peer.shell.api.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.kindling.peer.shell.api.ApiFixture.settle;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.api.ApiFixture;
+import org.kindling.peer.shell.api.RawResponse;
+import org.kindling.peer.shell.api.json.TransactionLookup.Indexed;
+import org.kindling.peer.shell.api.json.TransactionLookup.Status;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Transaction;
+
+final class TransactionLookupIT {
+    private static final int NEWEST_BLOCKS_MAX = 2;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void noTransactionIsReportedAsUnknownWhileBlocksAreNotIndexed() throws Exception {
+        try (ApiFixture peer = ApiFixture.mining(folder)) {
+            peer.until(view -> view.head().height().value() > 3);
+
+            assertThatThrownBy(() -> settle(stranger(peer, 0)))
+                    .cause()
+                    .isInstanceOf(RequestRejected.class)
+                    .hasMessageContaining("at height 0 of");
+            assertThat(settle(stranger(peer, 1_000))).isEmpty();
+        }
+    }
+
+    @Test
+    void aTransactionInABlockIsKnownWhenSubmittedAgainEvenAfterItsExpiry() throws Exception {
+        try (ApiFixture peer = ApiFixture.mining(folder)) {
+            Height expiry =
+                    settle(peer.node.ask(view -> Height.of(view.head().height().value() + 4)));
+            Transaction lasting = peer.payment(0);
+            Transaction brief = peer.order(peer.spec, 1, 100, expiry).sign(ApiFixture.RICH);
+            hand(peer, lasting);
+            hand(peer, brief);
+            peer.until(view ->
+                    view.account(Address.of(ApiFixture.RICH.publicKey())).nonce() == 2);
+            peer.until(view -> view.head().height().compareTo(expiry) > 0);
+
+            assertThat(hand(peer, lasting)).isEqualTo("known");
+            assertThat(hand(peer, brief)).isEqualTo("known");
+        }
+    }
+
+    @Test
+    void anotherTransactionWithAUsedNonceIsRefused() throws Exception {
+        try (ApiFixture peer = ApiFixture.mining(folder)) {
+            hand(peer, peer.payment(0));
+            peer.until(view ->
+                    view.account(Address.of(ApiFixture.RICH.publicKey())).nonce() == 1);
+
+            RawResponse answer = peer.post(
+                    "/v1/txs", ApiFixture.body(peer.order(peer.spec, 0, 7).sign(ApiFixture.RICH)));
+
+            assertThat(answer.status()).isEqualTo(422);
+            assertThat(answer.fault()).isEqualTo("nonce-used");
+        }
+    }
+
+    private static String hand(ApiFixture peer, Transaction transaction) throws Exception {
+        RawResponse answer = peer.post("/v1/txs", ApiFixture.body(transaction));
+        assertThat(answer.status()).as(answer.text()).isIn(200, 202);
+        return answer.json().getString("level");
+    }
+
+    private static io.vertx.core.Future<Optional<Status>> stranger(ApiFixture peer, long reach) {
+        TransactionLookup status = new TransactionLookup(peer.node, NEWEST_BLOCKS_MAX);
+        return peer.node.ask(view -> status.status(view, Hash.ZERO, new Indexed(Optional.empty(), Height.of(reach))));
+    }
+}

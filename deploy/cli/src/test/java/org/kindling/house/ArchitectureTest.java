@@ -130,6 +130,26 @@ final class ArchitectureTest {
         check(slices().matching("org.kindling.peer.core.(*)..").should().beFreeOfCycles());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"org.kindling.peer.core.chain..", SHELL})
+    void noPackageDependsOnOneThatDependsOnIt(String tree) {
+        slices().matching("org.kindling.peer.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(KINDLING.that(resideInAnyPackage(tree)));
+    }
+
+    /** Rationale: a handler that sees the wiring could reach every component. */
+    @Test
+    void handlersAndComponentsDoNotKnowTheWiring() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.kindling.peer.core.*..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.kindling.peer.core"));
+    }
+
     @Test
     void labAndShellAreIndependent() {
         check(noClasses()
@@ -179,7 +199,7 @@ final class ArchitectureTest {
         check(onlyIn("com.hazelcast..", "org.kindling.tracker.cluster.."));
         check(onlyIn("javax.jmdns..", "org.kindling.peer.shell.seed.."));
         check(onlyIn("io.netty.resolver.dns..", "org.kindling.peer.shell.seed.."));
-        check(onlyIn("org.mapdb..", "org.kindling.peer.shell.disk.."));
+        check(onlyIn("org.mapdb..", "org.kindling.peer.shell.disk.index.."));
         check(onlyIn("io.micronaut..", "org.kindling.peer.shell.tracker.."));
         check(onlyIn("picocli..", CLI));
     }

@@ -8,7 +8,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.NoResult;
 import org.kindling.peer.boundary.Verdict;
-import org.kindling.peer.core.chain.BlockOutcome;
+import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.consensus.pow.Miner;
 import org.kindling.peer.core.consensus.pow.MiningOutcome;
 import org.kindling.peer.core.operation.PendingOperation;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.diagnosis.ShellQuoting;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Slot;

@@ -22,6 +22,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.RecoveredState.Signatures;
 import org.kindling.peer.core.Peer;
+import org.kindling.peer.shell.diagnosis.ShellQuoting;
 import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.CredentialFile;
 import org.kindling.protocol.MalformedException;

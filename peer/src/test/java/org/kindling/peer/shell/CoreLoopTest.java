@@ -18,6 +18,7 @@ import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.core.Peer;
+import org.kindling.peer.shell.diagnosis.EventName;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Target;

@@ -20,6 +20,7 @@ import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.shell.diagnosis.EventName;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.peer.shell.disk.store.Store;

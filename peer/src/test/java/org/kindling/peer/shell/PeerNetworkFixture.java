@@ -28,7 +28,7 @@ import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.MembershipRules;
 
 /** A small network of real peers on loopback, in which one account owns all units at genesis. */
-final class PeerNetworkFixture implements AutoCloseable {
+public final class PeerNetworkFixture implements AutoCloseable {
     static final KeyPair RICH = key(200);
     static final Address POOR = Address.of(key(201).publicKey());
 
@@ -83,7 +83,7 @@ final class PeerNetworkFixture implements AutoCloseable {
                 List.of(new NetworkSpec.Allocation(Address.of(RICH.publicKey()), Amount.of(1_000_000))));
     }
 
-    static KeyPair key(int number) {
+    public static KeyPair key(int number) {
         byte[] seed = new byte[KeyPair.SEED_SIZE];
         seed[0] = (byte) number;
         return KeyPair.fromSeed(Bytes.wrap(seed));

@@ -1,6 +1,6 @@
 package org.kindling.cli.option;
 
-import org.kindling.peer.shell.ShellQuoting;
+import org.kindling.peer.shell.diagnosis.ShellQuoting;
 
 /** An argument in a printed command line, quoted so that the line can be pasted into a shell. */
 public final class ShellWord {

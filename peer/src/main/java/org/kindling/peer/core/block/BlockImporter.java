@@ -14,7 +14,7 @@ import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
-import org.kindling.peer.core.chain.Unverified;
+import org.kindling.peer.core.chain.body.Unverified;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.link.LinkLifecycle;
 import org.kindling.peer.core.operation.PendingOperation;

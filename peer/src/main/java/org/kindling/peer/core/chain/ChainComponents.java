@@ -2,8 +2,12 @@ package org.kindling.peer.core.chain;
 
 import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.core.chain.body.BlockBodies;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;
+import org.kindling.peer.core.chain.tree.BlockNode;
+import org.kindling.peer.core.chain.tree.BlockTree;
+import org.kindling.peer.core.chain.tree.ChainIndex;
 import org.kindling.peer.core.consensus.HeaderRules;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;

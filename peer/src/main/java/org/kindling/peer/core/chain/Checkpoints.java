@@ -2,7 +2,11 @@ package org.kindling.peer.core.chain;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.core.chain.body.BlockBodies;
 import org.kindling.peer.core.chain.state.LedgerState;
+import org.kindling.peer.core.chain.tree.BlockNode;
+import org.kindling.peer.core.chain.tree.BlockTree;
+import org.kindling.peer.core.chain.tree.ChainIndex;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Checkpoint;

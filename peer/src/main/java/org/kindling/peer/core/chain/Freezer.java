@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.core.chain.body.BlockBodies;
+import org.kindling.peer.core.chain.tree.BlockNode;
+import org.kindling.peer.core.chain.tree.BlockTree;
+import org.kindling.peer.core.chain.tree.ChainIndex;
 import org.kindling.protocol.crypto.Hash;
 
 /**

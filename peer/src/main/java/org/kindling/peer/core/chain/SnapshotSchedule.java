@@ -2,6 +2,8 @@ package org.kindling.peer.core.chain;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.core.chain.tree.BlockNode;
+import org.kindling.peer.core.chain.tree.ChainIndex;
 import org.kindling.protocol.ledger.Block;
 
 /**

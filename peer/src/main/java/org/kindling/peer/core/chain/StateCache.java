@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.kindling.peer.core.chain.state.LedgerState;
+import org.kindling.peer.core.chain.tree.BlockNode;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.ledger.Slot;
 

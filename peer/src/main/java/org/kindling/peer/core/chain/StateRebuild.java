@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import org.kindling.peer.core.chain.state.LedgerState;
+import org.kindling.peer.core.chain.tree.BlockNode;
+import org.kindling.peer.core.chain.tree.FrozenNodes;
 import org.kindling.protocol.crypto.Hash;
 
 /**

@@ -22,6 +22,7 @@ import org.kindling.peer.boundary.RecoveredState;
 import org.kindling.peer.boundary.SavedAddressBook;
 import org.kindling.peer.boundary.Snapshot;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.lab.engine.LabFrozenChain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;

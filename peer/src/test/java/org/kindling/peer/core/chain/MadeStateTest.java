@@ -8,6 +8,8 @@ import static org.kindling.peer.core.chain.BlockFixture.pay;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.kindling.peer.core.chain.body.ApplyBlock;
+import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;
 import org.kindling.protocol.crypto.KeyPair;

@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.shell.NoMember;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.json.PauseShape;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.tracker.gate.Problem;
 
 /**

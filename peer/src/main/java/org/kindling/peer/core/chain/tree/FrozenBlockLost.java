@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.io.Serial;
 import org.kindling.protocol.InvariantBroken;
@@ -9,18 +9,18 @@ import org.kindling.protocol.InvariantBroken;
  * <p>While the peer runs, only a branch that forks from the frozen blocks can need one. The next start ends the
  * chain below it and fetches it again.
  */
-final class FrozenBlockLost extends InvariantBroken {
+public final class FrozenBlockLost extends InvariantBroken {
     @Serial
     private static final long serialVersionUID = 1L;
 
     private final long height;
 
-    FrozenBlockLost(long height) {
+    public FrozenBlockLost(long height) {
         super("block " + height + " on disk is damaged; a restart fetches it again");
         this.height = height;
     }
 
-    long height() {
+    public long height() {
         return height;
     }
 }

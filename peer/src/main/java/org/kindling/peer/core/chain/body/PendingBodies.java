@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,9 +8,9 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 
 /** Bodies that have arrived and are not applied yet, in order of arrival. */
-final class PendingBodies {
+public final class PendingBodies {
     /** Progress of a pending body. */
-    enum Stage {
+    public enum Stage {
         CHECKING,
         /** The body is checked; the state of its parent is missing. */
         WAITING,
@@ -22,40 +22,40 @@ final class PendingBodies {
     private final Map<Hash, Pending> bodies = new LinkedHashMap<>();
     private long bytes;
 
-    boolean contains(Hash id) {
+    public boolean contains(Hash id) {
         return bodies.containsKey(id);
     }
 
-    void put(Block block, Stage stage) {
+    public void put(Block block, Stage stage) {
         Pending before = bodies.put(block.id(), new Pending(block, stage));
         bytes += BlockMemoryUse.bytes(block) - (before == null ? 0 : BlockMemoryUse.bytes(before.block()));
     }
 
-    void remove(Hash id) {
+    public void remove(Hash id) {
         Pending removed = bodies.remove(id);
         bytes -= removed == null ? 0 : BlockMemoryUse.bytes(removed.block());
     }
 
-    int size() {
+    public int size() {
         return bodies.size();
     }
 
     /** Memory that the pending bodies take. */
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
-    boolean isAt(Hash id, Stage stage) {
+    public boolean isAt(Hash id, Stage stage) {
         Pending pending = bodies.get(id);
         return pending != null && pending.stage() == stage;
     }
 
-    Optional<Block> find(Hash id) {
+    public Optional<Block> find(Hash id) {
         return Optional.ofNullable(bodies.get(id)).map(Pending::block);
     }
 
     /** Ids of the pending bodies, oldest arrival first. */
-    List<Hash> ids() {
+    public List<Hash> ids() {
         return List.copyOf(bodies.keySet());
     }
 }

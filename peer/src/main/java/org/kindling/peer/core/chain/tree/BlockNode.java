@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -21,15 +21,15 @@ import org.kindling.protocol.ledger.Slot;
  *
  * <p>Two nodes of the same block are equal: those of frozen blocks are created whenever they are needed.
  */
-final class BlockNode {
+public final class BlockNode {
     /**
      * Validation status of a block. It only advances, with two exceptions: any status may change to REFUSED, and a
      * block whose body is lost goes back to HEADER_ONLY.
      */
-    enum Status {
+    public enum Status {
         /** The header is valid; the body is missing. */
         HEADER_ONLY,
-        /** The body passed {@link CheckBody} and waits for the state of its parent. */
+        /** The body passed {@code CheckBody} and waits for the state of its parent. */
         BODY_CHECKED,
         /** The block is valid; its state may have been dropped from memory. */
         APPLIED,
@@ -50,7 +50,7 @@ final class BlockNode {
     private @Nullable Slot laggingJustifiedSlot;
     private @Nullable MountainRange history;
 
-    BlockNode(BlockHeader header, @Nullable BlockNode parent, BigInteger weight) {
+    public BlockNode(BlockHeader header, @Nullable BlockNode parent, BigInteger weight) {
         this.header = header;
         this.parent = parent;
         this.work = parent == null ? weight : parent.work.add(weight);
@@ -68,15 +68,15 @@ final class BlockNode {
         return new BlockNode(block, nodes);
     }
 
-    BlockHeader header() {
+    public BlockHeader header() {
         return header;
     }
 
-    Hash id() {
+    public Hash id() {
         return header.id();
     }
 
-    long height() {
+    public long height() {
         return header.height().value();
     }
 
@@ -86,7 +86,7 @@ final class BlockNode {
         return parent == null && frozen != null && height() > 0 ? frozen.parentOf(this) : parent;
     }
 
-    BlockNode parentOrFail() {
+    public BlockNode parentOrFail() {
         BlockNode known = parent();
         if (known == null) {
             throw new InvariantBroken("genesis has no parent");
@@ -95,18 +95,18 @@ final class BlockNode {
     }
 
     /** Drops the reference to the parent, because this block is frozen now. */
-    void parentIsIn(FrozenNodes nodes) {
+    public void parentIsIn(FrozenNodes nodes) {
         parent = null;
         frozen = nodes;
     }
 
     /** Whether the block is frozen or genesis, so that all its ancestors are found by height. */
-    boolean isFrozen() {
+    public boolean isFrozen() {
         return parent == null;
     }
 
     /** The newest frozen block of the branch that ends here; genesis if there is none. */
-    BlockNode frozenAncestor() {
+    public BlockNode frozenAncestor() {
         BlockNode below = this;
         while (below.parent != null) {
             below = below.parent;
@@ -115,15 +115,15 @@ final class BlockNode {
     }
 
     /** Total weight of the branch from genesis up to and including this block. */
-    BigInteger work() {
+    public BigInteger work() {
         return work;
     }
 
-    boolean isHeavierThan(BlockNode other) {
+    public boolean isHeavierThan(BlockNode other) {
         return work.compareTo(other.work) > 0;
     }
 
-    List<BlockNode> children() {
+    public List<BlockNode> children() {
         return children;
     }
 
@@ -131,15 +131,15 @@ final class BlockNode {
         return status;
     }
 
-    boolean isApplied() {
+    public boolean isApplied() {
         return status == Status.APPLIED;
     }
 
-    boolean isRefused() {
+    public boolean isRefused() {
         return status == Status.REFUSED;
     }
 
-    void moveTo(Status next) {
+    public void moveTo(Status next) {
         Check.invariant(status != Status.REFUSED, "block %s is refused and cannot change its status", id());
         status = next;
     }
@@ -151,15 +151,15 @@ final class BlockNode {
     }
 
     /** Why the block is refused; meaningful only if it is. */
-    Fault refusal() {
+    public Fault refusal() {
         return refusal;
     }
 
-    Optional<LedgerState> state() {
+    public Optional<LedgerState> state() {
         return Optional.ofNullable(state);
     }
 
-    void keepState(LedgerState kept) {
+    public void keepState(LedgerState kept) {
         state = kept;
         laggingJustifiedSlot = kept.votes().laggingJustifiedSlot().orElse(null);
     }
@@ -172,7 +172,7 @@ final class BlockNode {
         return Optional.ofNullable(laggingJustifiedSlot);
     }
 
-    void dropState() {
+    public void dropState() {
         state = null;
     }
 
@@ -190,7 +190,7 @@ final class BlockNode {
     }
 
     /** This block as head of the best chain. The state root is the computed one, not the one that the header claims. */
-    PeerView.Head head() {
+    public PeerView.Head head() {
         return new PeerView.Head(
                 header.height(), id(), state().orElseThrow().accounts().root(), header.timeMillis(), work);
     }

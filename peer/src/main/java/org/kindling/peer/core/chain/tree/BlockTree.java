@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ import org.kindling.protocol.ledger.Slot;
  * <p>Of two branches of equal weight the one whose tip was seen first stays the best. Rationale: publishing a competing
  * block late gains nothing, and all peers agree as soon as either branch grows.
  */
-final class BlockTree {
+public final class BlockTree {
     private static final int SIDE_HEADERS_MAX = 64;
 
     private final SideBranches sideBranches;
@@ -48,7 +48,7 @@ final class BlockTree {
      * @param frozen blocks that were written in earlier runs
      * @param frozenMax height up to which they are used
      */
-    BlockTree(BlockNode genesis, FrozenChain frozen, long frozenMax, Limits.Chain limits) {
+    public BlockTree(BlockNode genesis, FrozenChain frozen, long frozenMax, Limits.Chain limits) {
         this.genesis = genesis;
         nodes.add(genesis);
         historyTrees.added(genesis);
@@ -59,55 +59,55 @@ final class BlockTree {
         this.sideBranches = new SideBranches(nodes, best, limits);
     }
 
-    BlockNode genesis() {
+    public BlockNode genesis() {
         return genesis;
     }
 
     /** A new index of the branch that consists of genesis and the frozen blocks. */
-    final ChainIndex frozenBranch() {
+    public final ChainIndex frozenBranch() {
         BlockNode tip = frozen.at(frozen.height());
         nodes.add(tip);
         return new ChainIndex(tip, frozen);
     }
 
-    FrozenNodes frozen() {
+    public FrozenNodes frozen() {
         return frozen;
     }
 
-    BlockNodes inMemory() {
+    public BlockNodes inMemory() {
         return nodes;
     }
 
-    Optional<BlockNode> find(Hash id) {
+    public Optional<BlockNode> find(Hash id) {
         return frozen.find(id);
     }
 
     /** As {@link #find(Hash)}; reads the disk only if the block may be frozen. */
-    Optional<BlockNode> find(BlockHeader header) {
+    public Optional<BlockNode> find(BlockHeader header) {
         return frozen.find(header.id(), header.height().value());
     }
 
     /** The parent, if it is known; reads the disk only if the parent may be frozen. */
-    Optional<BlockNode> parentOf(BlockHeader header) {
+    public Optional<BlockNode> parentOf(BlockHeader header) {
         return frozen.find(header.parent(), header.height().value() - 1);
     }
 
     /** Keeps the node of a frozen block in memory, because it has a state. */
-    void keepInMemory(BlockNode node) {
+    public void keepInMemory(BlockNode node) {
         nodes.add(node);
     }
 
     /** The heaviest viable branch of headers, with or without bodies. */
-    ChainIndex best() {
+    public ChainIndex best() {
         return best;
     }
 
-    MountainRange historyUpTo(BlockNode node) {
+    public MountainRange historyUpTo(BlockNode node) {
         return historyTrees.upTo(node);
     }
 
     /** Adds a valid header that is not in the tree yet. */
-    BlockNode add(BlockHeader header, BlockNode parent, BigInteger weight) {
+    public BlockNode add(BlockHeader header, BlockNode parent, BigInteger weight) {
         BlockNode node = new BlockNode(header, parent, weight);
         nodes.add(node);
         parent.children().add(node);
@@ -130,13 +130,13 @@ final class BlockTree {
      * Whether the block may be the head: it descends from the justified block, and its branch contains the votes that
      * justify the latest checkpoint, or is recent enough to include them soon.
      */
-    boolean isViable(BlockNode node) {
+    public boolean isViable(BlockNode node) {
         return node.laggingJustifiedSlot().filter(justifiedInBlocks::isAfter).isEmpty() && descendsFromJustified(node);
     }
 
     /** The newest header beside the best branch, from this time on, whose block is neither applied nor refused. */
     @SuppressWarnings("ReferenceEquality") // a header that was forgotten may have been added again since
-    Optional<BlockNode> newestSideHeader(long fromMillis) {
+    public Optional<BlockNode> newestSideHeader(long fromMillis) {
         return latest.stream()
                 .filter(node -> node.header().timeMillis() >= fromMillis)
                 .filter(node -> nodes.find(node.id()).orElse(null) == node && !best.contains(node))
@@ -149,19 +149,19 @@ final class BlockTree {
      * if that branch does not descend from the justified block. Rationale: validators have voted for the block, so it
      * is about to be justified, and the blocks of a lighter branch are not fetched otherwise.
      */
-    void seek(BlockNode block) {
+    public void seek(BlockNode block) {
         if (!best.contains(block) && !block.isApplied() && !block.isRefused()) {
             wanted = block;
             moveToHeaviest();
         }
     }
 
-    boolean isFetchingWanted() {
+    public boolean isFetchingWanted() {
         return wanted != null;
     }
 
     /** Must be called when a block is applied; ends the preference set by {@link #seek}. */
-    void applied(BlockNode block) {
+    public void applied(BlockNode block) {
         if (block.equals(wanted)) {
             wanted = null;
             moveToHeaviest();
@@ -169,7 +169,7 @@ final class BlockTree {
     }
 
     /** Whether the block is the justified block or a viable descendant of it. */
-    boolean descendsFromJustified(BlockNode node) {
+    public boolean descendsFromJustified(BlockNode node) {
         if (justifiedBlock.equals(genesis) && childrenFromMillis == 0) {
             return true;
         }
@@ -185,7 +185,7 @@ final class BlockTree {
      * @param endMillis end of the checkpoint's slot, Unix milliseconds; older children of the block are not viable
      * @param votedSlot the latest slot that votes in blocks have justified, on any branch
      */
-    void startForkChoiceAt(BlockNode block, long endMillis, Slot votedSlot) {
+    public void startForkChoiceAt(BlockNode block, long endMillis, Slot votedSlot) {
         justifiedBlock = block;
         childrenFromMillis = endMillis;
         justifiedInBlocks = votedSlot;
@@ -195,12 +195,12 @@ final class BlockTree {
     }
 
     /** The block from which the fork choice starts. */
-    BlockNode justified() {
+    public BlockNode justified() {
         return justifiedBlock;
     }
 
     /** All viable blocks whose state is in memory. */
-    List<BlockNode> viableWithState() {
+    public List<BlockNode> viableWithState() {
         return nodes.all().stream()
                 .filter(node -> node.isApplied() && node.state().isPresent())
                 .filter(this::isViable)
@@ -212,7 +212,7 @@ final class BlockTree {
      *
      * @return those that were not refused before
      */
-    List<BlockNode> refuse(BlockNode refused, Fault fault) {
+    public List<BlockNode> refuse(BlockNode refused, Fault fault) {
         List<BlockNode> newlyRefused =
                 from(refused).stream().filter(node -> !node.isRefused()).toList();
         newlyRefused.forEach(node -> node.refuse(node.equals(refused) ? fault : Fault.BLOCK_ON_REFUSED_PARENT));
@@ -227,7 +227,7 @@ final class BlockTree {
      *
      * @return the removed nodes
      */
-    List<BlockNode> forget(BlockNode lowest) {
+    public List<BlockNode> forget(BlockNode lowest) {
         List<BlockNode> removed = from(lowest);
         removed.forEach(nodes::remove);
         lowest.parentOrFail().children().remove(lowest);
@@ -238,7 +238,7 @@ final class BlockTree {
     }
 
     /** A block and all its descendants. */
-    static List<BlockNode> from(BlockNode lowest) {
+    public static List<BlockNode> from(BlockNode lowest) {
         List<BlockNode> found = new ArrayList<>();
         Deque<BlockNode> open = new ArrayDeque<>(List.of(lowest));
         while (!open.isEmpty()) {
@@ -283,7 +283,7 @@ final class BlockTree {
     }
 
     /** Removes surplus headers beside the best branch, except those whose bodies are here. */
-    void prune(Predicate<BlockNode> hasBody, long appliedHeight) {
+    public void prune(Predicate<BlockNode> hasBody, long appliedHeight) {
         sideBranches.prune(hasBody, appliedHeight);
     }
 }

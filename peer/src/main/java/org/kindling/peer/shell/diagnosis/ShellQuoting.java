@@ -1,4 +1,4 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import java.io.File;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;

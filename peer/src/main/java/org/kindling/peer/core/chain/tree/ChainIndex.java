@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +10,7 @@ import org.kindling.protocol.crypto.Hash;
  * One branch of the block tree from genesis to its tip, indexed by height. It shares the blocks up to
  * {@link #first} with the frozen chain, and no later ones.
  */
-final class ChainIndex {
+public final class ChainIndex {
     private final FrozenNodes frozen;
     /** The nodes in memory, from the height {@link #first} on; never empty. */
     private final List<BlockNode> byHeight = new ArrayList<>();
@@ -29,12 +29,12 @@ final class ChainIndex {
         return "branch up to " + tip();
     }
 
-    BlockNode tip() {
+    public BlockNode tip() {
         return byHeight.get(byHeight.size() - 1);
     }
 
     /** Height of the lowest block in memory. */
-    long first() {
+    public long first() {
         return first;
     }
 
@@ -44,7 +44,7 @@ final class ChainIndex {
     }
 
     /** The block at this height; also empty if it is frozen and damaged. */
-    Optional<BlockNode> at(long height) {
+    public Optional<BlockNode> at(long height) {
         if (height < 0 || height >= end()) {
             return Optional.empty();
         }
@@ -59,12 +59,12 @@ final class ChainIndex {
         return byHeight.get((int) (height - first));
     }
 
-    boolean contains(BlockNode node) {
+    public boolean contains(BlockNode node) {
         return contains(node.id(), node.height());
     }
 
     /** Whether the block with this id and height is on this branch. */
-    boolean contains(Hash id, long height) {
+    public boolean contains(Hash id, long height) {
         return height < first
                 ? frozen.contains(id, height)
                 : height < end() && byHeight.get((int) (height - first)).id().equals(id);
@@ -87,13 +87,13 @@ final class ChainIndex {
     }
 
     /** The highest common ancestor of this branch and the given block. */
-    BlockNode forkWith(BlockNode node) {
+    public BlockNode forkWith(BlockNode node) {
         BlockNode joint = joint(node);
         return joint.height() <= first || hasInMemory(joint) ? joint : byHeight.get(0);
     }
 
     /** Whether the first block is the second one or an ancestor of it; fastest near this branch. */
-    boolean isAncestor(BlockNode below, BlockNode above) {
+    public boolean isAncestor(BlockNode below, BlockNode above) {
         BlockNode node = above;
         while (node.height() > below.height() && !node.isFrozen() && !hasInMemory(node)) {
             node = node.parentOrFail();
@@ -108,7 +108,7 @@ final class ChainIndex {
      * The id of the newest block older than this time, Unix milliseconds, on the branch that ends with the given block;
      * of genesis if there is none. If damage on disk leaves several possibilities, all of them, lowest first.
      */
-    List<Hash> newestBefore(long timeMillis, BlockNode branch) {
+    public List<Hash> newestBefore(long timeMillis, BlockNode branch) {
         BlockNode below = branch;
         while (below.header().timeMillis() >= timeMillis && !below.isFrozen() && !hasInMemory(below)) {
             below = below.parentOrFail();
@@ -133,7 +133,7 @@ final class ChainIndex {
     }
 
     /** Height of the highest common block of this branch and another. */
-    long commonHeight(ChainIndex other) {
+    public long commonHeight(ChainIndex other) {
         long low = Math.min(first, other.first);
         long high = first == other.first ? Math.min(end(), other.end()) - 1 : low;
         while (low < high) {
@@ -148,12 +148,12 @@ final class ChainIndex {
     }
 
     /** The id of the block at this height; known also if it is frozen and damaged. */
-    Optional<Hash> idAt(long height) {
+    public Optional<Hash> idAt(long height) {
         return height < first ? frozen.id(height) : at(height).map(BlockNode::id);
     }
 
     /** Switches to another branch: removes the blocks above the fork, adds those up to the new tip. */
-    void moveTo(BlockNode tip) {
+    public void moveTo(BlockNode tip) {
         BlockNode joint = joint(tip);
         if (!hasInMemory(joint)) {
             first = joint.height();
@@ -173,7 +173,7 @@ final class ChainIndex {
      *
      * @return the removed ones
      */
-    List<BlockNode> dropBelow(long height) {
+    public List<BlockNode> dropBelow(long height) {
         List<BlockNode> lowest = byHeight.subList(0, (int) Math.max(0, height - first));
         List<BlockNode> dropped = List.copyOf(lowest);
         lowest.clear();

@@ -1,21 +1,21 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import org.kindling.protocol.ledger.Block;
 
 /** Estimates the memory that a block takes: its encoded bytes and the objects decoded from them. */
-final class BlockMemoryUse {
+public final class BlockMemoryUse {
     /** In a full block of the smallest transactions, objects take most of the memory. */
     private static final long BYTES_PER_TRANSACTION = 1_024;
 
     private static final long BYTES_PER_BLOCK = 2_048;
 
     /** Memory reserved for a block that was requested and has not arrived. */
-    static final long EXPECTED_BYTES = 2L * Block.BYTES_MAX;
+    public static final long EXPECTED_BYTES = 2L * Block.BYTES_MAX;
 
     private BlockMemoryUse() {}
 
     /** Upper bound of the memory that the block takes. */
-    static long bytes(Block block) {
+    public static long bytes(Block block) {
         return BYTES_PER_BLOCK + BYTES_PER_TRANSACTION * block.transactions().size() + block.sizeBytes();
     }
 }

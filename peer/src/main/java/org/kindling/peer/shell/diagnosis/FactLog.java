@@ -1,4 +1,4 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import org.slf4j.event.Level;
  * <p>Facts that remote peers can cause at will (all at DEBUG, and those about links and penalties) are limited for each
  * verb to {@value #BURST} lines in a row and one a second in the long run; the next line says how many were dropped.
  */
-final class FactLog {
+public final class FactLog {
     private static final Logger LOG = LoggerFactory.getLogger("org.kindling.peer");
     private static final int BURST = 20;
     private static final int LINE_CHARACTERS_MAX = 2_000;
@@ -27,11 +27,11 @@ final class FactLog {
     private final ChainSummary chain = new ChainSummary();
     private final Map<String, VerbLimiter> limiters = new TreeMap<>();
 
-    FactLog(NodeId node) {
+    public FactLog(NodeId node) {
         this.node = node.shortHex();
     }
 
-    void print(Fact fact, long nowNanos) {
+    public void print(Fact fact, long nowNanos) {
         chain.summary(fact, nowNanos).ifPresent(line -> LOG.info("{} {}", node, line));
         Level level = Level.valueOf(fact.level().name());
         if (LOG.isEnabledForLevel(level)) {

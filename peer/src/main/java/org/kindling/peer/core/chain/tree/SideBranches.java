@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.math.BigInteger;
 import java.util.ArrayList;

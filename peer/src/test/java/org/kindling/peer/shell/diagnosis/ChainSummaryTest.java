@@ -1,11 +1,11 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Fact;
-import org.kindling.peer.shell.FactLog.ChainSummary;
+import org.kindling.peer.shell.diagnosis.FactLog.ChainSummary;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Height;
 

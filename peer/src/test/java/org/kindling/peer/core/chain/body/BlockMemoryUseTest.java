@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.kindling.peer.core.chain.BlockFixture.ALICE;
@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.RetainedMemory;
+import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.LedgerCodec;

@@ -1,14 +1,14 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Token;
 
 /** Names an event in a log line: its type and the ids that connect it to other lines, never its contents. */
-final class EventName {
+public final class EventName {
     private EventName() {}
 
-    static String of(Event event) {
+    public static String of(Event event) {
         String kind = event.getClass().getSimpleName();
         if (event instanceof Event.MessageReceived heard) {
             return kind + " " + heard.message().getClass().getSimpleName() + " " + link(heard.link());

@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Transaction;
  *
  * @param unverified the parts whose signatures are checked; evidence of guilt always is
  */
-record CheckBody(Block block, Unverified unverified) implements Computation {
+public record CheckBody(Block block, Unverified unverified) implements Computation {
     /** Two bodies of one header may differ, at least in their signatures. */
     private record Key(Block block) {}
 

@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import org.kindling.peer.boundary.ComputationResult;
 import org.kindling.peer.core.chain.state.LedgerState;
@@ -6,7 +6,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 
-/** Result of {@link CheckBody} or {@link ApplyBlock}, processed by {@link Chain#computed}. */
+/** Result of {@link CheckBody} or {@link ApplyBlock}, processed by {@code Chain.computed}. */
 public sealed interface BlockOutcome extends ComputationResult {
     /** The body matches its header and all its signatures are valid. */
     record BodyPassed(Block block) implements BlockOutcome {

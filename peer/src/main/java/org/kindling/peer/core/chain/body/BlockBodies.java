@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,9 +13,9 @@ import org.kindling.protocol.ledger.Block;
  * archive.
  *
  * <p>The latest blocks are bounded in number and in bytes, to a quarter of the limit for pending bodies. Blocks that
- * are not on disk yet always stay in memory; {@link BodyHandler} accepts no more bodies while they take too much.
+ * are not on disk yet always stay in memory; {@code BodyHandler} accepts no more bodies while they take too much.
  */
-final class BlockBodies {
+public final class BlockBodies {
     private final Block genesis;
     private final Archive archive;
     private final int kept;
@@ -25,14 +25,14 @@ final class BlockBodies {
     private long unwrittenBytes;
     private long latestBytes;
 
-    BlockBodies(Block genesis, Archive archive, Limits.Chain limits) {
+    public BlockBodies(Block genesis, Archive archive, Limits.Chain limits) {
         this.genesis = genesis;
         this.archive = archive;
         this.kept = limits.bodiesKept();
         this.keptBytesMax = limits.bodyBytesMax() / 4;
     }
 
-    void add(Block block) {
+    public void add(Block block) {
         unwrittenBytes += unwritten.put(block.id(), block) == null ? BlockMemoryUse.bytes(block) : 0;
         latestBytes += latest.put(block.id(), block) == null ? BlockMemoryUse.bytes(block) : 0;
         while (latest.size() > kept || latestBytes > keptBytesMax) {
@@ -43,12 +43,12 @@ final class BlockBodies {
     }
 
     /** Memory held by blocks that the disk has not confirmed. */
-    long unwrittenBytes() {
+    public long unwrittenBytes() {
         return unwrittenBytes;
     }
 
     /** Number of blocks that the disk has not confirmed. */
-    int unwritten() {
+    public int unwritten() {
         return unwritten.size();
     }
 
@@ -56,27 +56,27 @@ final class BlockBodies {
      * Whether the block is applied and not confirmed by the disk. Blocks are written in the order in which they are
      * applied.
      */
-    boolean isUnwritten(Hash id) {
+    public boolean isUnwritten(Hash id) {
         return unwritten.containsKey(id);
     }
 
     /** Marks the block as written; from now on it is read from the archive. */
-    void written(Hash id) {
+    public void written(Hash id) {
         Block block = unwritten.remove(id);
         unwrittenBytes -= block == null ? 0 : BlockMemoryUse.bytes(block);
     }
 
-    Optional<Block> find(Hash id) {
+    public Optional<Block> find(Hash id) {
         return inMemory(id).or(() -> archive.block(id));
     }
 
     /** As {@link #find(Hash)}; faster for a frozen block. */
-    Optional<Block> find(Hash id, long height) {
+    public Optional<Block> find(Hash id, long height) {
         return inMemory(id).or(() -> archive.block(id, height));
     }
 
     /** For another peer. */
-    Optional<Block> findToSend(Hash id) {
+    public Optional<Block> findToSend(Hash id) {
         return inMemory(id).or(() -> archive.blockToSend(id));
     }
 

@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,11 +15,11 @@ import org.kindling.protocol.crypto.Hash;
  *
  * <p>Rationale: old blocks are removed page by page, and the time for a page must not depend on the number of nodes.
  */
-final class BlockNodes {
+public final class BlockNodes {
     private final Map<Hash, BlockNode> byId = new LinkedHashMap<>();
     private final NavigableMap<Long, List<BlockNode>> byHeight = new TreeMap<>();
 
-    Optional<BlockNode> find(Hash id) {
+    public Optional<BlockNode> find(Hash id) {
         return Optional.ofNullable(byId.get(id));
     }
 
@@ -28,7 +28,7 @@ final class BlockNodes {
     }
 
     /** All nodes, parents before their children. */
-    Collection<BlockNode> all() {
+    public Collection<BlockNode> all() {
         return byId.values();
     }
 
@@ -37,12 +37,12 @@ final class BlockNodes {
     }
 
     /** The nodes at this height, oldest first. */
-    List<BlockNode> at(long height) {
+    public List<BlockNode> at(long height) {
         return byHeight.getOrDefault(height, List.of());
     }
 
     /** The nodes up to this height, lowest first. */
-    List<BlockNode> upTo(long height) {
+    public List<BlockNode> upTo(long height) {
         return byHeight.headMap(height, true).values().stream()
                 .flatMap(List::stream)
                 .toList();
@@ -56,7 +56,7 @@ final class BlockNodes {
         }
     }
 
-    void remove(BlockNode node) {
+    public void remove(BlockNode node) {
         if (byId.remove(node.id()) != null) {
             byHeight.computeIfPresent(node.height(), (height, nodes) -> {
                 nodes.remove(node);

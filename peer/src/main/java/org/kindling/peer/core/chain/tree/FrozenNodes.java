@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.kindling.protocol.crypto.Hash;
  *
  * <p>A frozen block that is in memory, because its state is, keeps its node there.
  */
-final class FrozenNodes {
+public final class FrozenNodes {
     /** Searches whose results are kept. Rationale: while nothing becomes final, every vote names an old checkpoint. */
     private static final int SEARCHES_KEPT = 16;
 
@@ -36,19 +36,19 @@ final class FrozenNodes {
     }
 
     /** Height of the last frozen block; 0 if there is none. The disk may have more, which are ignored. */
-    long height() {
+    public long height() {
         return height;
     }
 
     /** Ignores the blocks above this height, so that the disk may replace them. */
-    void ignoreAbove(long last) {
+    public void ignoreAbove(long last) {
         height = Math.min(height, last);
         foundById.clear();
         foundByTime.clear();
     }
 
     /** Must be called when the blocks up to this height have been written. */
-    void grownTo(long last) {
+    public void grownTo(long last) {
         height = last;
     }
 
@@ -109,7 +109,7 @@ final class FrozenNodes {
     }
 
     /** The id of the frozen block at this height, or of genesis; known also if the block is damaged. */
-    Optional<Hash> id(long at) {
+    public Optional<Hash> id(long at) {
         if (at == 0) {
             return Optional.of(genesis.id());
         }
@@ -117,7 +117,7 @@ final class FrozenNodes {
     }
 
     /** Whether the block is applied; true also if it is frozen and damaged. */
-    boolean isApplied(Hash id) {
+    public boolean isApplied(Hash id) {
         return inMemory.find(id).map(BlockNode::isApplied).orElseGet(() -> chain.contains(id));
     }
 
@@ -132,12 +132,12 @@ final class FrozenNodes {
     }
 
     /** The frozen block at this height, or genesis. */
-    BlockNode at(long height) {
+    public BlockNode at(long height) {
         return intact(height).orElseThrow(() -> new FrozenBlockLost(height));
     }
 
     /** The newest frozen block up to this height whose state is in memory, or genesis. */
-    BlockNode newestWithState(long last) {
+    public BlockNode newestWithState(long last) {
         List<BlockNode> kept = inMemory.upTo(last);
         for (int i = kept.size() - 1; i >= 0; i--) {
             BlockNode node = kept.get(i);

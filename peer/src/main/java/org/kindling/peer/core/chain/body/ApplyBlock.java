@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.Computation;
@@ -19,11 +19,11 @@ import org.kindling.protocol.ledger.Block;
  * @param known the resulting state, if it was computed when this peer made the block. The seal is checked all the same,
  *     because another validator can seal the same content
  */
-record ApplyBlock(LedgerTransition transition, LedgerState parentState, Block block, Optional<LedgerState> known)
+public record ApplyBlock(LedgerTransition transition, LedgerState parentState, Block block, Optional<LedgerState> known)
         implements Computation {
     private record Key(Hash applied) {}
 
-    ApplyBlock(LedgerTransition transition, LedgerState parentState, Block block) {
+    public ApplyBlock(LedgerTransition transition, LedgerState parentState, Block block) {
         this(transition, parentState, block, Optional.empty());
     }
 
@@ -32,7 +32,7 @@ record ApplyBlock(LedgerTransition transition, LedgerState parentState, Block bl
         return run();
     }
 
-    BlockOutcome run() {
+    public BlockOutcome run() {
         return known.filter(state ->
                         transition.turnFault(parentState, block.header()).isEmpty())
                 .<BlockOutcome>map(state -> new BlockOutcome.StateReached(block.id(), state))

@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.tree;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public final class DuplicateNode {
      * @param isLinked whether this peer has a link to a node; asked only if a link was closed as a second one
      * @return whether to warn: another process was detected, and none in the last minutes
      */
-    synchronized boolean isNewlySeen(Fact fact, Instant now, Predicate<NodeId> isLinked) {
+    public synchronized boolean isNewlySeen(Fact fact, Instant now, Predicate<NodeId> isLinked) {
         if (fact instanceof TrackerFact.Found found) {
             listingTrackers.add(found.tracker());
         } else if (fact instanceof TrackerFact.Lost lost && listingTrackers.remove(lost.tracker())) {
@@ -71,7 +71,7 @@ public final class DuplicateNode {
     }
 
     /** Takes note that the other process was seen. @return whether to warn */
-    synchronized boolean isNewlySeen(Instant now) {
+    public synchronized boolean isNewlySeen(Instant now) {
         boolean isNew = lastSeen(now).isEmpty();
         lastSeen = Optional.of(now);
         return isNew;
@@ -87,7 +87,7 @@ public final class DuplicateNode {
     }
 
     /** When the other process was last noticed; empty if not in the last minutes. */
-    synchronized Optional<Instant> lastSeen(Instant now) {
+    public synchronized Optional<Instant> lastSeen(Instant now) {
         return lastSeen.filter(at -> !isForgotten(at, now));
     }
 }

@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.body;
 
 import java.util.List;
 import org.kindling.protocol.ledger.Block;
@@ -8,7 +8,7 @@ import org.kindling.protocol.ledger.Vote;
 /** The transactions and votes of a block whose signatures this peer may not have checked yet. */
 public record Unverified(List<Transaction> transactions, List<Vote> votes) {
     /** All of them. */
-    static Unverified allOf(Block block) {
+    public static Unverified allOf(Block block) {
         return new Unverified(block.transactions(), block.votes().cast());
     }
 }

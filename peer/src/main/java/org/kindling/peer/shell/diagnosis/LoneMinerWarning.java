@@ -1,4 +1,4 @@
-package org.kindling.peer.shell;
+package org.kindling.peer.shell.diagnosis;
 
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,7 +12,7 @@ import org.kindling.peer.boundary.PeerView;
  * the chains is discarded when they meet. (Where validators take turns, both see that nothing becomes final.) A peer
  * that was given no way in is the first of its network, and is alone by design.
  */
-final class LoneMinerWarning {
+public final class LoneMinerWarning {
     /** Fewer blocks may be mined while the first connection attempt is still under way. */
     private static final int BLOCKS = 3;
 
@@ -24,7 +24,7 @@ final class LoneMinerWarning {
      *
      * @param neighbourhood read only at the block in question
      */
-    Optional<String> warning(Fact fact, Supplier<PeerView.Neighbourhood> neighbourhood) {
+    public Optional<String> warning(Fact fact, Supplier<PeerView.Neighbourhood> neighbourhood) {
         if (fact instanceof Fact.LinkOpened) {
             isSettled = true;
         } else if (!isSettled && fact instanceof Fact.BlockProduced && ++mined == BLOCKS) {

@@ -57,11 +57,11 @@ public interface MessageCases<R> {
     R notFound(Message.NotFound notFound);
 
     /**
-     * Only private networks have it. Optional, so that programs written for earlier versions still compile; {@code
+     * Only private networks have it. Programs written for earlier versions get it as an unknown kind; {@code
      * ArchitectureTest} checks that all classes here implement it.
      */
     default R knock(Message.Knock knock) {
-        throw new UnsupportedOperationException("a message of a private network");
+        return unknown(new Message.Unknown(/* kind= */ 26, knock.proof()));
     }
 
     /** Only networks with members have it. Programs written for earlier versions get it as an unknown kind. */

@@ -22,13 +22,13 @@ import org.kindling.peer.core.link.LinkProtocols;
 import org.kindling.peer.core.link.ReceiptHandler;
 import org.kindling.peer.core.link.RecordHandler;
 import org.kindling.peer.core.membership.Admission;
-import org.kindling.peer.core.membership.Appointment;
 import org.kindling.peer.core.membership.CarrierHandler;
 import org.kindling.peer.core.membership.MemberForecasts;
 import org.kindling.peer.core.membership.MemberHandler;
 import org.kindling.peer.core.membership.MemberJoin;
 import org.kindling.peer.core.membership.MemberLedger;
 import org.kindling.peer.core.membership.MemberPresence;
+import org.kindling.peer.core.membership.OwnAppointment;
 import org.kindling.peer.core.membership.RefusalNotices;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperations;
@@ -130,7 +130,7 @@ final class Handlers {
         RefusalNotices notices = new RefusalNotices(peer.setup, ledger, admission);
         MemberJoin join =
                 new MemberJoin(peer.setup, ledger, admission, peer.mempool, peer.own, submissions, transactions);
-        Appointment appointment = new Appointment(peer.setup, ledger, peer.producer);
+        OwnAppointment appointment = new OwnAppointment(peer.setup, ledger, peer.producer);
         return new MemberHandler(peer.setup, ledger, notices, join, appointment, peer.out);
     }
 

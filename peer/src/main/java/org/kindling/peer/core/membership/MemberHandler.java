@@ -20,7 +20,7 @@ public final class MemberHandler {
     private final MemberLedger ledger;
     private final RefusalNotices notices;
     private final MemberJoin join;
-    private final Appointment appointment;
+    private final OwnAppointment appointment;
     private final Outbox out;
     private final NetworkSpec spec;
     private final PublicKey self;
@@ -34,7 +34,7 @@ public final class MemberHandler {
             MemberLedger ledger,
             RefusalNotices notices,
             MemberJoin join,
-            Appointment appointment,
+            OwnAppointment appointment,
             Outbox out) {
         this.ledger = ledger;
         this.notices = notices;

@@ -7,7 +7,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** Makes blocks and votes with the node key exactly while the ledger counts it as a validator. */
-public final class Appointment {
+public final class OwnAppointment {
     private final MemberLedger ledger;
     private final Producer producer;
     private final NetworkSpec spec;
@@ -15,7 +15,7 @@ public final class Appointment {
     private final PublicKey validator;
     private boolean isAppointed;
 
-    public Appointment(PeerSetup setup, MemberLedger ledger, Producer producer) {
+    public OwnAppointment(PeerSetup setup, MemberLedger ledger, Producer producer) {
         this.ledger = ledger;
         this.producer = producer;
         this.spec = setup.spec();

@@ -1,5 +1,6 @@
 package org.kindling.peer.shell.seed;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +57,7 @@ final class LanNeighbours implements ServiceListener {
                 && !self.hex().equals(service.getPropertyString(LanSeed.NODE))
                 && service.getPort() > 0;
         if (isUsable) {
-            resolved(event.getName(), endpoints(service));
+            resolved(event.getName(), endpoints(service, isOnLoopback(event)));
         }
     }
 
@@ -68,11 +69,20 @@ final class LanNeighbours implements ServiceListener {
         }
     }
 
-    private static List<Endpoint> endpoints(ServiceInfo service) {
+    private static boolean isOnLoopback(ServiceEvent event) {
+        try {
+            return event.getDNS().getInetAddress().isLoopbackAddress();
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** @param isOnLoopback whether only this machine is asked; otherwise another one could name its loopback */
+    private static List<Endpoint> endpoints(ServiceInfo service, boolean isOnLoopback) {
         List<Endpoint> endpoints = new ArrayList<>();
         for (InetAddress address : service.getInetAddresses()) {
-            boolean isOfAnotherMachine = !address.isLoopbackAddress() && !address.isAnyLocalAddress();
-            if (isOfAnotherMachine && endpoints.size() < ADDRESSES_MAX) {
+            boolean isCredible = !address.isAnyLocalAddress() && (isOnLoopback || !address.isLoopbackAddress());
+            if (isCredible && endpoints.size() < ADDRESSES_MAX) {
                 endpoints.add(new Endpoint(address.getHostAddress(), service.getPort()));
             }
         }

@@ -33,7 +33,7 @@ final class LoadShape {
         long waitMillis = vitals.eventWaitMillis();
         boolean isKeepingUp = isKeepingUp(slotMillis, waitMillis, lately);
         String figures = "events wait up to " + waitMillis + " ms, blocks are applied " + lately.delayMillis()
-                + "  ms after their slot began" + turns(lately);
+                + " ms after their slot began" + turns(lately);
         JsonObject shape = new JsonObject()
                 .put("keepsUp", isKeepingUp)
                 .put("slotMillis", slotMillis)

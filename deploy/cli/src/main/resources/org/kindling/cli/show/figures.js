@@ -134,9 +134,11 @@
    */
   function paymentVerdict(all, index) {
     const own = all[index];
-    const leads = name => own[name] !== null
-      && all.every(other => other[name] === null || other[name] < own[name] + CLEAR_LEAD)
-      && all.some(other => other[name] !== null && other[name] <= own[name] - CLEAR_LEAD);
+    /** @param {keyof Shares} name */
+    const leads = name => {
+      const value = own[name], known = all.flatMap(other => other[name] ?? []);
+      return value !== null && Math.max(...known) < value + CLEAR_LEAD && Math.min(...known) <= value - CLEAR_LEAD;
+    };
     if (own.accepted === 0) return {text: 'Accepts no payment', tone: 'bad'};
     if (leads('accepted') && leads('final')) return {text: 'Payments go on', tone: 'good'};
     if (leads('accepted')) return {text: 'Better at accepting', tone: 'accepting'};
@@ -163,7 +165,7 @@
    * @returns {string} the end of a sentence; empty if there is nothing to explain
    */
   function trouble(network, recent) {
-    const isLate = recent.final !== null && recent.final < NEARLY_ALL * recent.accepted;
+    const isLate = recent.final !== null && recent.final < NEARLY_ALL * (recent.accepted ?? 0);
     const isFailing = recent.accepted !== null && recent.accepted < NEARLY_ALL;
     const alive = network.members.filter(member => member[1] !== KILLED);
     const cutOff = alive.filter(member => network.cutOff.includes(member[0])).length;
@@ -190,7 +192,8 @@
       if (cause) causes.set(cause, [...causes.get(cause) || [], label(network)]);
     });
     const sentences = [...causes].map(([cause, labels]) => names(labels) + ': ' + cause + '.');
-    for (const network of shown.filter(one => one.lying && one.misled.length)) {
+    for (const network of shown) {
+      if (!network.lying || !network.misled?.length) continue;
       sentences.push(label(network) + ': ' + counted(network.misled.length, 'member') + ' got false addresses, '
         + network.suspecting + ' noticed the lie.');
     }
@@ -213,7 +216,7 @@
       if (second < from || second >= Math.floor(now)) continue;
       const one = outcomes(index, second), all = one.prompt + one.pending + one.late + one.failed;
       let y = base;
-      for (const name of ['prompt', 'pending', 'late', 'failed']) {
+      for (const name of /** @type {const} */ (['prompt', 'pending', 'late', 'failed'])) {
         const tall = barHeight * one[name] / Math.max(1, all);
         pen.fillStyle = colours[name === 'prompt' ? 'final' : name];
         pen.fillRect(x(second), y - tall, bar, tall);

@@ -1,0 +1,11 @@
+const {recommended} = require('@eslint/js').configs;
+
+module.exports = [
+  recommended,
+  // A script is inserted into a page and shares its names with it; the type checker finds those that do not exist.
+  {
+    files: ['**/*.js'],
+    languageOptions: {sourceType: 'script'},
+    rules: {'no-undef': 'off', 'no-unused-vars': ['error', {vars: 'local'}]}
+  }
+];

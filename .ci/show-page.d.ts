@@ -1,0 +1,18 @@
+// What figures.js uses of show.html, into which it is inserted.
+
+declare const KILLED: number;
+declare const SERVER: number;
+declare const KINDS: Record<Network['kind'], {name: string, centre?: string}>;
+declare const colours: Record<string, string>;
+declare const events: ShowEvent[];
+declare const founders: number;
+declare const networks: Network[];
+declare const now: number;
+declare const payments: Map<number, number[]>[];
+
+declare function counted(count: number, noun: string): string;
+declare function isFinalityStalled(network: Network): boolean;
+declare function label(network: Network): string;
+declare function names(list: string[]): string;
+declare function share(index: number): number | null;
+declare function shownSeconds(): number;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import org.kindling.cli.CommandFailed;
 import org.kindling.cli.ExitCode;
@@ -58,7 +59,7 @@ final class SettingsFile {
             char character = value.charAt(i);
             boolean isAtEdge = i == 0 || i == value.length() - 1;
             if (character < ' ' || character == '\uFEFF' || (isAtEdge && Character.isWhitespace(character))) {
-                line.append(String.format("\\u%04x", (int) character));
+                line.append(String.format(Locale.ROOT, "\\u%04x", (int) character));
             } else {
                 line.append(character == '\\' ? "\\\\" : String.valueOf(character));
             }

@@ -5,12 +5,12 @@ import static org.kindling.peer.shell.PeerNetworkFixture.door;
 import static org.kindling.peer.shell.PeerNetworkFixture.settle;
 import static org.kindling.peer.shell.PeerNetworkFixture.until;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.Instruction;
@@ -24,19 +24,17 @@ final class CopiedDirectoryIT {
     Path folder;
 
     private final PeerNetworkFixture network = new PeerNetworkFixture();
-    private PeerOptions original;
-    private PeerOptions copied;
 
-    @BeforeEach
-    void copyTheKey() throws Exception {
-        original = network.options(folder.resolve("original")).mining();
-        copied = network.options(folder.resolve("copy")).mining();
-        settle(network.start(original).close());
-        Files.createDirectory(copied.folder());
+    private PeerOptions original() {
+        return network.options(folder.resolve("original")).mining();
+    }
+
+    /** Of the first run of the original, whose record is then the older one: a restart skips sequence numbers. */
+    private PeerOptions copied() throws IOException {
+        Path copy = Files.createDirectory(folder.resolve("copy"));
         Files.copy(
-                original.folder().resolve("node.key"),
-                copied.folder().resolve("node.key"),
-                StandardCopyOption.COPY_ATTRIBUTES);
+                original().folder().resolve("node.key"), copy.resolve("node.key"), StandardCopyOption.COPY_ATTRIBUTES);
+        return network.options(copy).mining();
     }
 
     @AfterEach
@@ -46,8 +44,8 @@ final class CopiedDirectoryIT {
 
     @Test
     void bothNoticeItWhenTheCopyJoinsByAnInvitationOfTheOriginal() throws Exception {
-        PeerNode first = network.start(original);
-        PeerNode copy = network.start(copied.knowing(List.of(door(first))));
+        PeerNode first = network.start(original());
+        PeerNode copy = network.start(copied().knowing(List.of(door(first))));
 
         until(copy, view -> copy.duplicateNodeSeen().isPresent());
         until(first, view -> first.duplicateNodeSeen().isPresent());
@@ -56,13 +54,13 @@ final class CopiedDirectoryIT {
     @Test
     void bothNoticeItWhenTheyKnowOnlyATracker() throws Exception {
         Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
-        PeerNode first = network.start(original.asking(List.of(tracker.url())));
+        PeerNode first = network.start(original().asking(List.of(tracker.url())));
         until(
                 first,
                 view -> view.neighbourhood().sources().stream()
                         .anyMatch(source ->
                                 source.kind().equals("tracker") && source.standing() == PeerView.Standing.WORKS));
-        PeerNode copy = network.start(copied.asking(List.of(tracker.url())));
+        PeerNode copy = network.start(copied().asking(List.of(tracker.url())));
 
         until(copy, view -> copy.duplicateNodeSeen().isPresent());
         until(first, view -> first.duplicateNodeSeen().isPresent());
@@ -70,7 +68,7 @@ final class CopiedDirectoryIT {
 
     @Test
     void aPeerThatDialsItselfIsNoCopy() throws Exception {
-        PeerNode alone = network.start(original);
+        PeerNode alone = network.start(original());
 
         settle(alone.instruct(new Instruction.Befriend(alone.endpoint())));
 

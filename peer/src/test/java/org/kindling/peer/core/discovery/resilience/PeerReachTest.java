@@ -35,7 +35,10 @@ class PeerReachTest {
     void onlyTheLatestReportOfEachPeerCountsUntilItExpires() {
         peerReach.heard(DiscoveryFixture.peer(1).node(), new Message.Reach(2, 2), 0);
         peerReach.heard(DiscoveryFixture.peer(1).node(), new Message.Reach(3, 3), 1);
-        peerReach.heard(DiscoveryFixture.peer(2).node(), new Message.Reach(5, 5), HOUR_MILLIS + 2);
+        peerReach.heard(DiscoveryFixture.peer(2).node(), new Message.Reach(5, 5), HOUR_MILLIS + 1);
+        assertThat(peerReach.contacts(new Message.Reach(1, 1), 100)).containsExactly(1, 3, 5);
+
+        peerReach.dropExpired(HOUR_MILLIS + 2);
 
         assertThat(peerReach.contacts(new Message.Reach(1, 1), 100)).containsExactly(1, 5);
     }

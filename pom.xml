@@ -17,11 +17,18 @@
     </license>
   </licenses>
 
-  <!-- Dependencies run one way: shared-protocol <- tracker <- peer <- deploy/cli. -->
+  <!-- A module may depend only on earlier ones; docs/architecture.md has the picture. -->
   <modules>
-    <module>shared-protocol</module>
+    <module>shared-protocol/protocol</module>
+    <module>shared-protocol/api</module>
+    <module>shared-protocol/client</module>
+    <module>shared-protocol/http</module>
     <module>tracker</module>
-    <module>peer</module>
+    <module>peer/core</module>
+    <module>peer/node</module>
+    <module>peer/lab</module>
+    <module>deploy/localnet</module>
+    <module>deploy/bench</module>
     <module>deploy/cli</module>
   </modules>
 
@@ -67,6 +74,7 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.10.1</axe.version>
+    <surefire.version>3.5.4</surefire.version>
 
     <!-- JUnit tags excluded from the default build; the profile with the name of a tag includes it. -->
     <kindling.without.long>long</kindling.without.long>
@@ -74,10 +82,18 @@
     <kindling.without.processes>processes</kindling.without.processes>
     <kindling.without.interop>interop</kindling.without.interop>
     <kindling.without.ui>ui</kindling.without.ui>
+    <kindling.without>${kindling.without.long} | ${kindling.without.bench} | ${kindling.without.processes} | ${kindling.without.interop} | ${kindling.without.ui}</kindling.without>
     <kindling.long>false</kindling.long>
     <kindling.seeds.all>false</kindling.seeds.all>
     <coverageArgLine/>
     <kindling.newer.jvm/>
+    <!-- Test classes that run at a time, each in its own JVM: a story keeps one core busy, and a test with sockets
+         mostly waits. -->
+    <kindling.forks>2</kindling.forks>
+    <!-- The serial collector saves a tenth of the time on two cores. Saved fuzzing inputs run as ordinary tests, without
+         instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. -->
+    <jazzer.hooks>false</jazzer.hooks>
+    <kindling.test.jvm>${kindling.newer.jvm} -Djazzer.hooks=${jazzer.hooks} -Xshare:auto -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>
@@ -138,12 +154,47 @@
       </dependency>
       <dependency>
         <groupId>org.kindling</groupId>
+        <artifactId>kindling-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
         <artifactId>kindling-tracker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.kindling</groupId>
+        <artifactId>kindling-peer-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
         <artifactId>kindling-peer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-lab</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-localnet</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-bench</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -337,24 +388,39 @@
             </compilerArgs>
           </configuration>
         </plugin>
+        <!-- mvn test: unit tests. -->
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <includes>
               <include>**/*Test.java</include>
-              <include>**/*Story.java</include>
               <include>**/*Transcript.java</include>
-              <include>**/*IT.java</include>
             </includes>
-            <excludedGroups>${kindling.without.long} | ${kindling.without.bench} | ${kindling.without.processes} | ${kindling.without.interop} | ${kindling.without.ui}</excludedGroups>
-            <!-- Two test classes run at a time, each in its own JVM: a lab story keeps one core busy,
-                 and a test with sockets or processes mostly waits.
-                 The serial collector saves a tenth of the time on two cores. -->
-            <forkCount>2</forkCount>
-            <reuseForks>true</reuseForks>
+            <excludedGroups>${kindling.without}</excludedGroups>
+            <forkCount>${kindling.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>@{coverageArgLine} ${kindling.newer.jvm} -Xshare:auto -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+            <argLine>@{coverageArgLine} ${kindling.test.jvm}</argLine>
+            <systemPropertyVariables>
+              <kindling.long>${kindling.long}</kindling.long>
+              <kindling.seeds.all>${kindling.seeds.all}</kindling.seeds.all>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+        <!-- mvn verify: also tests with sockets and processes, and the stories of the lab. -->
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <includes>
+              <include>**/*IT.java</include>
+              <include>**/*Story.java</include>
+            </includes>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <excludedGroups>${kindling.without}</excludedGroups>
+            <forkCount>${kindling.forks}</forkCount>
+            <trimStackTrace>false</trimStackTrace>
+            <argLine>@{coverageArgLine} ${kindling.test.jvm}</argLine>
             <systemPropertyVariables>
               <kindling.long>${kindling.long}</kindling.long>
               <kindling.seeds.all>${kindling.seeds.all}</kindling.seeds.all>
@@ -458,6 +524,19 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -17,7 +17,11 @@
   <dependencies>
     <dependency>
       <groupId>org.kindling</groupId>
-      <artifactId>kindling-shared-protocol</artifactId>
+      <artifactId>kindling-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-http</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
@@ -87,13 +91,16 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Test classes shared with the tests of the command line. -->
+        <!-- Fixtures for the tests of later modules. A build without tests needs the jar too, and gets an empty one. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>

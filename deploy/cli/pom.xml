@@ -17,15 +17,19 @@
   <dependencies>
     <dependency>
       <groupId>org.kindling</groupId>
-      <artifactId>kindling-shared-protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.kindling</groupId>
-      <artifactId>kindling-tracker</artifactId>
+      <artifactId>kindling-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.kindling</groupId>
       <artifactId>kindling-peer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-localnet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-bench</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -117,20 +121,20 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-tracker</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>kindling</finalName>
     <plugins>
-      <!-- After packaging, because the tests start processes from the packaged jar. -->
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
             <kindling.jar>${project.build.directory}/kindling.jar</kindling.jar>
@@ -267,24 +271,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- Test classes of the tracker, which do not exist in a build without tests, such as the launcher's. -->
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.kindling</groupId>
-          <artifactId>kindling-tracker</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <!-- mvn -Pui: the tests tagged ui, which drive Debian's chromium. -->
     <profile>
       <id>ui</id>

@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Stack;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
@@ -134,7 +136,7 @@ final class Arguments implements IParameterPreprocessor {
                 return false;
             }
             throw new CommandFailed(
-                    ExitCode.USAGE, "the file of arguments '" + file + "' cannot be read: " + Await.reason(e), e);
+                    ExitCode.USAGE, "the file of arguments '" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
         if (!content.isEmpty() && !isCommandLine(content)) {
             return false;

@@ -1,5 +1,6 @@
 package org.kindling.cli;
 
+import org.kindling.cli.support.Printer;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

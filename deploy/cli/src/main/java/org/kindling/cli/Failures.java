@@ -10,10 +10,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.kindling.cli.node.FileFailure;
-import org.kindling.cli.node.StartFailed;
 import org.kindling.cli.option.OptionOrigin;
 import org.kindling.cli.option.Settings;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
+import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -26,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Reports on stderr why a command ends without a result: in a sentence that has passed {@link SecretArguments}
  * and, with {@code --json}, in a last line of JSON.
  */
-final class Failures {
+public final class Failures {
     private static final String JSON = "--json";
     private static final Pattern JSON_ON = Pattern.compile("--json(=(?i:true))?");
     private static final Pattern OPTION_NAME = Pattern.compile("--?[a-zA-Z][a-zA-Z-]{0,30}");
@@ -55,7 +57,7 @@ final class Failures {
     }
 
     /** With {@code --json}, says that the process was asked to end before its command had finished. */
-    static void interrupted() {
+    public static void interrupted() {
         if (isProcessJson) {
             System.err.println(JsonNodeFactory.instance
                     .objectNode()

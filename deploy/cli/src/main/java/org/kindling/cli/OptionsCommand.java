@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.Settings;
+import org.kindling.cli.support.Printer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

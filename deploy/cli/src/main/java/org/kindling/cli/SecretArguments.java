@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.kindling.cli.support.Redaction;
 import org.kindling.protocol.Printable;
 
 /**

@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.node.Leftovers;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.localnet.process.Leftovers;
 
 /**
  * What SIGINT and SIGTERM do. A command that has called {@code prepare} cleans up and ends with its own exit code; any
@@ -119,12 +120,12 @@ public final class ShutdownSignal {
     }
 
     /** Whether the process was asked to end. */
-    static boolean isRequested() {
+    public static boolean isRequested() {
         return REQUESTED.getCount() == 0;
     }
 
     /** Waits this long or until the process is asked to end; returns whether it was. */
-    static boolean isRequestedWithin(long millis) {
+    public static boolean isRequestedWithin(long millis) {
         try {
             return REQUESTED.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

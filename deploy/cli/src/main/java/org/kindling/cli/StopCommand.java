@@ -9,15 +9,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.FileFailure;
+import org.kindling.cli.localnet.UpCommand;
 import org.kindling.cli.node.KindlingProcess;
 import org.kindling.cli.node.StopRequest;
 import org.kindling.cli.option.FolderOption;
-import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.peer.PeerFolderProbe;
-import org.kindling.peer.shell.disk.files.FolderLock;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FolderLock;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -164,7 +167,7 @@ final class StopCommand implements Runnable {
             }
         } catch (IOException e) {
             throw new CommandFailed(
-                    ExitCode.FAILED, "'" + request.folder() + "' cannot be written: " + Await.reason(e), e);
+                    ExitCode.FAILED, "'" + request.folder() + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 }

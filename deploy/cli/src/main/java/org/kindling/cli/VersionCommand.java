@@ -1,6 +1,7 @@
 package org.kindling.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.SignatureRule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

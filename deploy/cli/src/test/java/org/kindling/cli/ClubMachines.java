@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.cli.wallet.WalletFile;
-import org.kindling.peer.shell.disk.files.PrivateFiles;
+import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.store.NodeKeyFile;
 
 /** The machines of a club and its tracker, each a separate process. */

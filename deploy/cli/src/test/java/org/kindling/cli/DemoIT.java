@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.tracker.Patience;
 
 /** {@code kindling demo}: every figure of its result is as promised. */

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.support.ExitCode;
 
 /** Wallets with a passphrase, and backups on paper. */
 final class EncryptedWalletTest {

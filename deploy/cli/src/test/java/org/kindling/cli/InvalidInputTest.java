@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.protocol.announce.TrackerUrl;
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.kindling.cli.node.GarbageCollector;
-import org.kindling.cli.node.PeerProcess;
+import org.kindling.localnet.process.GarbageCollector;
+import org.kindling.localnet.process.PeerProcess;
 import org.kindling.tracker.Patience;
 
 /**
@@ -43,7 +43,7 @@ final class LauncherIT {
     @BeforeEach
     void createSourceTree() throws Exception {
         root = temporary.resolve("Häuser am See");
-        for (String module : List.of("shared-protocol", "tracker", "peer", "deploy/cli")) {
+        for (String module : List.of("shared-protocol/protocol", "tracker", "peer/core", "deploy/cli")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             Files.createFile(root.resolve(module).resolve("pom.xml"));
         }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.tracker.Patience;
 
 /** The commands that manage the links and bans of a peer. */

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.cli.ClubMachines.Machine;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.lab.scenario.membership.ClubPlan;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.support.ExitCode;
 
 /** {@code kindling stop}, and the start of a stopped peer without any option. */
 @Tag("processes")

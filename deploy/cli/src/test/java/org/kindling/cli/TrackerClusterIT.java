@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;

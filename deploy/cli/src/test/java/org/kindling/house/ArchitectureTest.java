@@ -222,7 +222,7 @@ final class ArchitectureTest {
     /** Windows has none, and throws an unchecked exception. */
     @Test
     void onlyOneClassUsesPosixAttributes() {
-        String home = "org.kindling.peer.shell.disk.files.FileAccess";
+        String home = "org.kindling.files.FileAccess";
         check(noClasses()
                 .that()
                 .doNotHaveFullyQualifiedName(home)

@@ -44,7 +44,7 @@ final class TidyTest {
     void everyModuleIsWalked() {
         assertThat(TREE)
                 .extracting(SourceFile::path)
-                .contains("pom.xml", "shared-protocol/pom.xml", "tracker/pom.xml", "peer/pom.xml", "deploy/cli/pom.xml")
+                .contains("pom.xml", "tracker/pom.xml", "peer/node/pom.xml", "deploy/cli/pom.xml")
                 .contains("deploy/kindling", "deploy/cli/src/main/java/org/kindling/cli/Main.java");
     }
 

@@ -5,9 +5,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
+import org.kindling.http.ApiHttp;
+import org.kindling.http.ConnectionLimiter;
 import org.kindling.tracker.directory.Directory;
-import org.kindling.tracker.gate.ApiHttp;
-import org.kindling.tracker.gate.ConnectionLimiter;
 import org.kindling.tracker.gate.HostNames;
 
 /**

@@ -26,9 +26,9 @@ public record SeenHost(IpAddress ip) {
         return !ip.isPublic();
     }
 
-    /** The unit for limits per host: an IPv4 address, or an IPv6 /64, which one machine can use entirely. */
+    /** See {@link IpAddress#hostPrefix}. */
     public Bytes host() {
-        return ip.isIpv4() ? ip.bytes() : ip.bytes().slice(0, 8);
+        return ip.hostPrefix();
     }
 
     /** The unit for limits per provider: an IPv4 /24, or an IPv6 /48. */

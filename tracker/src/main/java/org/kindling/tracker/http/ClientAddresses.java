@@ -5,13 +5,13 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.RemoteAddress;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.tracker.directory.SeenHost;
 import org.kindling.tracker.directory.VerifiedAnnounce;
-import org.kindling.tracker.front.CallerAddress;
 import org.kindling.tracker.front.SharedAddress;
 import org.kindling.tracker.front.TrustedProxies;
-import org.kindling.tracker.gate.ConnectionLimiter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +39,7 @@ final class ClientAddresses {
 
     /** Whether requests of many clients may come through this connection. */
     boolean isProxy(HttpConnection connection) {
-        return !proxies.isEmpty()
-                && proxies.contains(
-                        CallerAddress.seen(connection.remoteAddress()).ip());
+        return !proxies.isEmpty() && proxies.contains(RemoteAddress.of(connection.remoteAddress()));
     }
 
     /** Whether the sender of a connection may name another source address in a PROXY header, if it has to. */
@@ -49,7 +47,7 @@ final class ClientAddresses {
         if (!isIntroduced || proxies.isEmpty()) {
             return true;
         }
-        SeenHost sender = CallerAddress.seen(connection.remoteAddress(true));
+        SeenHost sender = new SeenHost(RemoteAddress.of(connection.remoteAddress(true)));
         boolean isAllowed = proxies.contains(sender.ip());
         if (!isAllowed && !hasWarnedOfStranger) {
             hasWarnedOfStranger = true;
@@ -74,7 +72,7 @@ final class ClientAddresses {
 
     /** The client's address. */
     SeenHost seen(HttpServerRequest request) {
-        SeenHost sender = connections.seen(request.connection());
+        SeenHost sender = new SeenHost(connections.seen(request.connection()));
         if (!hasWarnedOfHeader && isUntrustedProxy(sender, request)) {
             hasWarnedOfHeader = true;
             LOG.warn(
@@ -95,7 +93,7 @@ final class ClientAddresses {
     }
 
     private Optional<SeenHost> find(HttpServerRequest request) {
-        SeenHost sender = connections.seen(request.connection());
+        SeenHost sender = new SeenHost(connections.seen(request.connection()));
         MultiMap headers = request.headers();
         if (!proxies.contains(sender.ip())) {
             return Optional.of(sender);

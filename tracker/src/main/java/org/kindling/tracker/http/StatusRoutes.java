@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.Page;
 import org.kindling.tracker.directory.DirectoryCounts;
 import org.kindling.tracker.front.TrackerActivity;
 import org.kindling.tracker.front.TrackerStats;
-import org.kindling.tracker.gate.ConnectionLimiter;
-import org.kindling.tracker.page.Page;
 
 /**
  * The status endpoints: a page for users, health checks, statistics and Prometheus metrics. They contain only totals
@@ -49,7 +49,7 @@ final class StatusRoutes {
 
     /** The status page. Loaded at the first request, because most trackers never receive one. */
     void page(HttpServerRequest request) {
-        Page shown = page == null ? Page.ofTracker() : page;
+        Page shown = page == null ? Page.of(StatusRoutes.class, "tracker.html") : page;
         page = shown;
         request.response().putHeader("Content-Security-Policy", shown.policy());
         httpReply.send(request, Page.MEDIA_TYPE, Buffer.buffer(shown.html()));

@@ -22,9 +22,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.kindling.cli.node.Leftovers;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.Leftovers;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 
 /**
  * Sends as many payments to anvil, the development node of Foundry, as to Kindling's peers: signed before, between as

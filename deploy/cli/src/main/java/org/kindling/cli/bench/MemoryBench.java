@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.kindling.cli.compare.ProcessNetwork;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 
 /**
  * Measures the resident memory of a peer process, idle and while it receives as many payments as it accepts. The limit

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.kindling.cli.network.NetworkFiles;
-import org.kindling.cli.node.GarbageCollector;
-import org.kindling.cli.node.PeerProcess;
-import org.kindling.cli.node.RunningPeer;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.files.TextFile;
+import org.kindling.localnet.process.GarbageCollector;
+import org.kindling.localnet.process.PeerProcess;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.disk.files.TextFile;
 
 /**
  * Measures how long a peer with a long ledger takes to start: after a clean stop and after {@code kill -9}. It is ready

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.compare.ProcessNetwork;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 
 /**

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.kindling.files.FileAccess;
 import org.kindling.peer.lab.scenario.measure.Distribution;
-import org.kindling.peer.shell.disk.files.FileAccess;
 
 /**
  * Measures trackers: answers per second of CPU time, response times, and memory per registered peer.

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.kindling.cli.node.StartFailed;
+import org.kindling.localnet.process.StartFailed;
 
 /** A running tracker that is measured. {@link #close} ends it if this program started it. */
 final class TrackerServer implements AutoCloseable {

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.node.GarbageCollector;
-import org.kindling.cli.node.Leftovers;
+import org.kindling.localnet.process.GarbageCollector;
+import org.kindling.localnet.process.Leftovers;
 
 /** A tracker to measure: a program that is started anew for each load, or a tracker that is already running. */
 public final class TrackerSubject {

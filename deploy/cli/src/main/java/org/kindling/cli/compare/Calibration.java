@@ -15,7 +15,7 @@ import org.kindling.peer.lab.compare.RunResult;
  * @param startSeconds how long each real process took until its API answered
  * @param overloaded number of processes that did not keep up
  */
-record Calibration(Summary simulated, RunResult real, List<Double> startSeconds, int overloaded) {
+public record Calibration(Summary simulated, RunResult real, List<Double> startSeconds, int overloaded) {
     private static final double TOLERANCE = 0.2;
 
     /**
@@ -92,7 +92,7 @@ record Calibration(Summary simulated, RunResult real, List<Double> startSeconds,
         return String.format(Locale.ROOT, pair.why(), start);
     }
 
-    List<List<String>> table() {
+    public List<List<String>> table() {
         return rows().stream()
                 .map(row -> List.of(row.title(), text(row.simulated()), text(row.real()), row.remark()))
                 .toList();
@@ -102,7 +102,7 @@ record Calibration(Summary simulated, RunResult real, List<Double> startSeconds,
         return String.format(Locale.ROOT, "%.1f", value);
     }
 
-    ObjectNode json() {
+    public ObjectNode json() {
         ObjectNode shape = JsonNodeFactory.instance.objectNode();
         for (Row row : rows()) {
             shape.putObject(row.slug())

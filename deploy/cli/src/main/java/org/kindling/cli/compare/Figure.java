@@ -6,7 +6,7 @@ import org.kindling.peer.lab.compare.RunResult;
 import org.kindling.peer.lab.compare.RunResult.Outcome;
 
 /** A quantity that is measured in each run. The order is that of the columns of runs.csv: add new ones at the end. */
-enum Figure {
+public enum Figure {
     FAILED("failedPercent", "Payments failed, %", 1, run -> percent(run, run.payments(Outcome.FAILED))),
     FINAL("promptlyFinalPercent", "Payments final within 10 s, %", 1, run -> percent(run, run.payments(Outcome.FINAL))),
     OUTAGE("outageSeconds", "Longest time without an accepted payment, s", 0, RunResult::outageSeconds),
@@ -88,7 +88,7 @@ enum Figure {
     }
 
     /** Its name in JSON and CSV. */
-    String slug() {
+    public String slug() {
         return slug;
     }
 

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FailurePlan.Incident;
 import org.kindling.peer.lab.compare.FailurePlan.Kind;
-import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.Printable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -37,9 +37,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.reader.ReaderException;
 
 /** Reads failure plans, which are YAML; a message about an error contains the line. */
-final class PlanFile {
+public final class PlanFile {
     /** The plans in this program, with the name of their files. */
-    static final List<String> INCLUDED = List.of(
+    public static final List<String> INCLUDED = List.of(
             "everything-fails",
             "calm",
             "servers-killed",
@@ -71,7 +71,7 @@ final class PlanFile {
     }
 
     /** The included plan of this name, or the plan in this file. */
-    static FailurePlan read(String nameOrFile) {
+    public static FailurePlan read(String nameOrFile) {
         if (INCLUDED.contains(nameOrFile)) {
             return new PlanFile(nameOrFile + ".yaml").parse(included(nameOrFile), nameOrFile);
         }
@@ -87,12 +87,14 @@ final class PlanFile {
             return new PlanFile(nameOrFile).parse(TextFile.read(path, BYTES_MAX), name);
         } catch (IOException e) {
             throw new CommandFailed(
-                    ExitCode.FAILED, "'" + Printable.line(nameOrFile) + "' cannot be read: " + Await.reason(e), e);
+                    ExitCode.FAILED,
+                    "'" + Printable.line(nameOrFile) + "' cannot be read: " + FileFailure.reason(e),
+                    e);
         }
     }
 
     /** Names the events that concern no member in a network of this size, although their share is above 0. */
-    static List<String> warnings(FailurePlan plan, int members) {
+    public static List<String> warnings(FailurePlan plan, int members) {
         return plan.effects(members).stream()
                 .filter(effect -> effect.members() == 0 && effect.incident().amount() > 0)
                 .map(effect -> "warning: the event at " + effect.incident().atSecond() + " s does nothing: "

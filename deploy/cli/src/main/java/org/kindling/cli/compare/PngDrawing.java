@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import javax.imageio.ImageIO;
 
 /** Draws as PNG, at twice the size. */
-final class PngDrawing implements Drawing {
+public final class PngDrawing implements Drawing {
     private static final int SCALE = 2;
 
     private final BufferedImage image;
@@ -31,7 +31,7 @@ final class PngDrawing implements Drawing {
      * Loads all that drawing needs; without any font, nothing happens. Rationale: Java cannot load it any more after
      * Ctrl-C, which ends a comparison early.
      */
-    static void prepare() {
+    public static void prepare() {
         // Otherwise Java connects to the display that DISPLAY names, which may be gone.
         System.setProperty("java.awt.headless", "true");
         try {

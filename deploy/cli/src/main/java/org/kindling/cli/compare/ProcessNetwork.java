@@ -17,15 +17,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.network.StakeNetwork;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.PeerProcess;
-import org.kindling.cli.node.PeerWaves;
-import org.kindling.cli.node.RunningPeer;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.files.TextFile;
+import org.kindling.localnet.process.Await;
+import org.kindling.localnet.process.PeerProcess;
+import org.kindling.localnet.process.PeerWaves;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.NetworkSpec;
 
@@ -62,7 +62,7 @@ public final class ProcessNetwork implements AutoCloseable {
         }
     }
 
-    ProcessNetwork(Path folder, int founders, long slotMillis) {
+    public ProcessNetwork(Path folder, int founders, long slotMillis) {
         this(folder, founders, slotMillis, founders);
     }
 
@@ -224,7 +224,7 @@ public final class ProcessNetwork implements AutoCloseable {
     }
 
     /** All times from the start of a process until its API answered. */
-    List<Double> startSeconds() {
+    public List<Double> startSeconds() {
         List<Double> all = new ArrayList<>();
         for (Member member : members.values()) {
             synchronized (member.startSeconds) {

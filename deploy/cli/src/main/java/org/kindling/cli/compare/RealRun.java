@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.lab.compare.Comparison;
 import org.kindling.peer.lab.compare.Design;
@@ -37,7 +37,7 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /** A failure plan with real processes, measured like a simulated run of the hybrid design. */
-final class RealRun {
+public final class RealRun {
     private static final long TICK_MILLIS = 250;
     private static final long TAIL_SECONDS = 15;
     private static final double PROMPT_SECONDS = 10;
@@ -80,7 +80,7 @@ final class RealRun {
     }
 
     /** @param network runs already */
-    RealRun(FailurePlan plan, ProcessNetwork network, int founders, Stopper stopper) {
+    public RealRun(FailurePlan plan, ProcessNetwork network, int founders, Stopper stopper) {
         this.plan = plan;
         this.network = network;
         this.founders = founders;
@@ -90,7 +90,7 @@ final class RealRun {
     }
 
     /** Returns after the length of the plan, or early if stopped. */
-    RunResult run() {
+    public RunResult run() {
         network.awaitAnswers(stopper);
         Map<String, Long> receivedBefore = receivedByLink();
         startNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Comparison.LEAD_SECONDS);
@@ -144,7 +144,7 @@ final class RealRun {
     }
 
     /** Number of processes in which events waited for more than a quarter of a slot at some time. */
-    int overloaded() {
+    public int overloaded() {
         return overloaded.size();
     }
 

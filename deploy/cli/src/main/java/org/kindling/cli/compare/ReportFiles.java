@@ -6,17 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.Csv;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.OverwriteOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Csv;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.FailurePlan;
-import org.kindling.peer.shell.disk.files.Draft;
 
 /** Writes the report of a comparison: an HTML page that contains everything, and parts of it for papers and slides. */
-final class ReportFiles {
+public final class ReportFiles {
     private static final String STYLE = "body{max-width:75rem;margin:2rem auto;padding:0 1rem;"
             + "font:1rem/1.5 system-ui,sans-serif;color:#1d1a16;background:#fff}h1{margin:0;line-height:1.2}"
             + "p{color:#665d52}svg{width:100%;height:auto}table{width:100%;border-collapse:collapse;"
@@ -55,7 +55,7 @@ final class ReportFiles {
      * @param setup members, seeds and version, as text
      * @param command repeats the comparison
      */
-    ReportFiles(Summary summary, String setup, String command) {
+    public ReportFiles(Summary summary, String setup, String command) {
         this.plan = summary.plan();
         this.summary = summary;
         this.setup = setup;
@@ -63,7 +63,7 @@ final class ReportFiles {
     }
 
     /** Creates the directory. Rationale: a comparison takes minutes, and must not fail at its end. */
-    static void requireWritable(Path folder, OverwriteOption overwrite) {
+    public static void requireWritable(Path folder, OverwriteOption overwrite) {
         NAMES.stream().map(folder::resolve).forEach(overwrite::requireWritable);
         try {
             Draft.in(folder).close();
@@ -74,7 +74,9 @@ final class ReportFiles {
 
     private static CommandFailed notWritable(Path folder, IOException cause) {
         return new CommandFailed(
-                ExitCode.FAILED, "the report cannot be written to '" + folder + "': " + Await.reason(cause), cause);
+                ExitCode.FAILED,
+                "the report cannot be written to '" + folder + "': " + FileFailure.reason(cause),
+                cause);
     }
 
     /**
@@ -82,7 +84,7 @@ final class ReportFiles {
      *
      * @return what was written; the PNG is left out if this machine has no font
      */
-    List<Path> write(Path folder, OverwriteOption overwrite) {
+    public List<Path> write(Path folder, OverwriteOption overwrite) {
         try (Draft draft = Draft.in(folder)) {
             Files.writeString(draft.folder().resolve(HTML), html());
             Files.writeString(draft.folder().resolve(SVG), svg());

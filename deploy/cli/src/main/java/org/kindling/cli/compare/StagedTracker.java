@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.node.Await;
+import org.kindling.localnet.process.Await;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.tracker.Tracker;

@@ -17,9 +17,9 @@ import org.kindling.peer.lab.compare.RunResult;
 import org.kindling.peer.lab.compare.RunResult.Outcome;
 
 /** The results of a comparison by design: the median of each figure over the seeds, its range, and the best designs. */
-final class Summary {
+public final class Summary {
     /** Follows a cell of the best designs in plain text. */
-    static final String BEST = " *";
+    public static final String BEST = " *";
 
     private static final int HIGHER = 1;
     private static final int LOWER = -1;
@@ -70,7 +70,7 @@ final class Summary {
      * @param members at the start
      * @param results not empty
      */
-    Summary(FailurePlan plan, int members, List<RunResult> results) {
+    public Summary(FailurePlan plan, int members, List<RunResult> results) {
         this.plan = plan;
         this.members = members;
         this.any = results.get(0);
@@ -79,7 +79,7 @@ final class Summary {
     }
 
     /** Such as "1 seed" and "2 seeds". */
-    static String counted(long number, String noun) {
+    public static String counted(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
@@ -91,7 +91,7 @@ final class Summary {
         return members;
     }
 
-    List<Design> designs() {
+    public List<Design> designs() {
         return List.copyOf(runs.keySet());
     }
 
@@ -99,12 +99,12 @@ final class Summary {
         return runs.getOrDefault(design, List.of());
     }
 
-    int seeds() {
+    public int seeds() {
         return runs.values().stream().mapToInt(List::size).max().orElse(0);
     }
 
     /** Titles of the designs, after an empty cell. */
-    List<String> heads() {
+    public List<String> heads() {
         List<String> heads = new ArrayList<>(List.of(""));
         designs().forEach(design -> heads.add(design.title()));
         return heads;
@@ -145,7 +145,7 @@ final class Summary {
     }
 
     /** The rows for a terminal. */
-    List<List<String>> textRows() {
+    public List<List<String>> textRows() {
         List<List<String>> rows = new ArrayList<>();
         for (Row row : rows()) {
             List<String> cells = new ArrayList<>(List.of(row.title()));
@@ -176,7 +176,7 @@ final class Summary {
     }
 
     /** 0 if it was measured in no run. */
-    double median(Figure figure, Design design) {
+    public double median(Figure figure, Design design) {
         return RunResult.median(values(figure, design));
     }
 
@@ -209,7 +209,7 @@ final class Summary {
     }
 
     /** The figures in which this design is the best, alone or with others. */
-    List<Figure> wins(Design design) {
+    public List<Figure> wins(Design design) {
         return figures().stream()
                 .filter(figure -> best(figure).contains(design))
                 .toList();
@@ -225,7 +225,7 @@ final class Summary {
     }
 
     /** Sentences that are needed to read the table rightly. */
-    List<String> notes() {
+    public List<String> notes() {
         List<String> notes = new ArrayList<>();
         IntSummaryStatistics seeds = Arrays.stream(Design.values())
                 .mapToInt(design -> runs(design).size())

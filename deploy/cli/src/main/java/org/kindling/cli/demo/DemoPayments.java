@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.KeyPair;

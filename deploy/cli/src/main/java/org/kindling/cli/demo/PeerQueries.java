@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.kindling.cli.node.RunningPeer;
+import org.kindling.localnet.process.RunningPeer;
 
 /** Queries to the APIs of the peers. A peer that is too busy to answer causes an {@link UncheckedIOException}. */
 final class PeerQueries {

@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.kindling.cli.node.PeerWaves;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.PeerWaves;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 
 /** Polls the peers of the demonstration until a condition holds; gives up when they make no progress. */
 final class PeerWait {

@@ -3,11 +3,11 @@ package org.kindling.cli.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.OverwriteOption;
-import org.kindling.peer.shell.disk.files.Draft;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ public final class ManPagesCommand implements Runnable {
             write(root, String.join(" ", root.getCommandSpec().version()), draft);
             overwrite.publish(draft);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "cannot write to '" + folder + "': " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "cannot write to '" + folder + "': " + FileFailure.reason(e), e);
         }
     }
 

@@ -8,13 +8,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.ClassArchives;
-import org.kindling.cli.node.NativeCode;
-import org.kindling.peer.shell.disk.files.ScratchFolder;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.files.FileFailure;
+import org.kindling.files.ScratchFolder;
+import org.kindling.localnet.process.ClassArchives;
+import org.kindling.localnet.process.NativeCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -75,7 +75,7 @@ public final class ShareClassesCommand implements Runnable {
         } catch (IOException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,
-                    "cannot create a class archive in '" + home + "': " + Await.reason(e)
+                    "cannot create a class archive in '" + home + "': " + FileFailure.reason(e)
                             + "; without it, starts only take longer",
                     e);
         }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.network.StakeNetwork;
-import org.kindling.cli.node.GarbageCollector;
-import org.kindling.cli.node.Leftovers;
+import org.kindling.localnet.process.GarbageCollector;
+import org.kindling.localnet.process.Leftovers;
 import org.kindling.protocol.crypto.KeyPair;
 
 /**

@@ -1,9 +1,9 @@
 package org.kindling.cli.member;
 
 import java.util.Optional;
-import org.kindling.cli.Printer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.support.Printer;
 import org.kindling.peer.boundary.Forecast.Objection;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.MemberRole;

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.NewFile;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.option.Count;
-import org.kindling.cli.option.Durations;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.ShellWord;
 import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberRole;
@@ -102,7 +102,7 @@ final class InvitationOutput {
             records.add(invitation);
         } catch (IOException e) {
             printer.message("warning: 'kindling invite list' shows this invitation only once it is used, because '"
-                    + records.file() + "' cannot be written: " + Await.reason(e));
+                    + records.file() + "' cannot be written: " + FileFailure.reason(e));
         }
     }
 }

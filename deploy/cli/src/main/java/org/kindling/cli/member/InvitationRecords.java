@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.NewFile;
-import org.kindling.peer.shell.disk.files.FileAccess;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.NewFile;
+import org.kindling.files.FileAccess;
+import org.kindling.files.TextFile;
 
 /**
  * The invitations that were created or approved with one data directory, one JSON object a line, without secrets.

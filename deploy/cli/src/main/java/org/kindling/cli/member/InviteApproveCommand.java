@@ -1,10 +1,10 @@
 package org.kindling.cli.member;
 
 import java.util.List;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Recovery;

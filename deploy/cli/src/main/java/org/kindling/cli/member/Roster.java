@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
 import org.kindling.cli.member.KnownInvitation.State;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.files.FileFailure;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -70,7 +70,7 @@ final class Roster {
             return records.read();
         } catch (IOException e) {
             printer.message("warning: unused invitations are not known, because '" + records.file()
-                    + "' cannot be read: " + Await.reason(e));
+                    + "' cannot be read: " + FileFailure.reason(e));
             return List.of();
         }
     }

@@ -2,11 +2,11 @@ package org.kindling.cli.network;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.files.FileFailure;
 import org.kindling.peer.shell.transfer.NetworkExport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ final class NetworkExportCommand implements Runnable {
             Transfer.print(
                     new NetworkExport(data, file).run(new Transfer(printer, "exported")), "exported", file, printer);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "nothing was exported: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "nothing was exported: " + FileFailure.reason(e), e);
         }
     }
 }

@@ -10,11 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.NewFile;
-import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
@@ -119,7 +119,7 @@ public final class NetworkFiles {
         } catch (IOException e) {
             String what = e instanceof NoSuchFileException
                     ? "'; create one with: kindling network create NAME --out DIR"
-                    : "': " + Await.reason(e);
+                    : "': " + FileFailure.reason(e);
             throw new CommandFailed(ExitCode.USAGE, "cannot read a network spec from '" + file + what, e);
         } catch (MalformedException e) {
             throw new CommandFailed(

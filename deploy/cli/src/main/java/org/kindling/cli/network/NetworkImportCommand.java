@@ -2,13 +2,13 @@ package org.kindling.cli.network;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.FolderOption;
-import org.kindling.cli.option.ShellWord;
-import org.kindling.peer.shell.disk.files.NewerFormat;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
+import org.kindling.files.NewerFormat;
 import org.kindling.peer.shell.transfer.NetworkFile;
 import org.kindling.peer.shell.transfer.NetworkImport;
 import picocli.CommandLine.Command;
@@ -53,7 +53,7 @@ final class NetworkImportCommand implements Runnable {
         } catch (NewerFormat e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "nothing was imported: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "nothing was imported: " + FileFailure.reason(e), e);
         }
     }
 }

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.NewFile;
-import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -58,7 +58,7 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
                     "'" + file + "' is not a statement of 'kindling network recover', or is damaged" + where + RESEND,
                     e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
     }
 

@@ -3,7 +3,7 @@ package org.kindling.cli.network;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.util.function.IntConsumer;
-import org.kindling.cli.Printer;
+import org.kindling.cli.support.Printer;
 import org.kindling.peer.shell.transfer.NetworkFile;
 
 /** Prints the progress and the result of an export or import. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.kindling.localnet.process.Stopper;
 
 /**
  * An empty file in a locked directory, which asks the process that has the lock to shut down.

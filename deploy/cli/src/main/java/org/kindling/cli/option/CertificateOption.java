@@ -2,8 +2,8 @@ package org.kindling.cli.option;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.tracker.TrackerOptions;
 import org.kindling.tracker.tls.CertificateFiles;
 import picocli.CommandLine.Option;

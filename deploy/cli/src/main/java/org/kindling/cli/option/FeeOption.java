@@ -1,6 +1,8 @@
 package org.kindling.cli.option;
 
 import java.io.IOException;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.Durations;
 import org.kindling.cli.wallet.OwnTransaction;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.KeyPair;

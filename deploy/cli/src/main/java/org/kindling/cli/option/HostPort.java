@@ -1,7 +1,7 @@
 package org.kindling.cli.option;
 
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.identity.Endpoint;
 
 /** Host and port of an option. Unlike in an {@link Endpoint}, the port may be 0. */

@@ -2,9 +2,9 @@ package org.kindling.cli.option;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
 import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
 

@@ -3,9 +3,9 @@ package org.kindling.cli.option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.peer.shell.disk.files.Draft;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.Draft;
 import picocli.CommandLine.Option;
 
 /** {@code --overwrite}, for commands whose output is made again from time to time. */

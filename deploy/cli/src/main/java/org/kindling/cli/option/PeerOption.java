@@ -9,14 +9,15 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.RunningPeer;
 import org.kindling.cli.peer.PeerFolderProbe;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
+import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
-import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.identity.NodeId;
 import picocli.CommandLine.Model.CommandSpec;
@@ -165,7 +166,7 @@ public final class PeerOption {
                     : "'" + file + "' does not exist; is '" + folder + "' the data directory of a running peer?";
             throw new CommandFailed(ExitCode.NOT_READY, message, e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' cannot be read: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
     }
 

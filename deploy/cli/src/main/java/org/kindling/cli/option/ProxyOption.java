@@ -2,8 +2,8 @@ package org.kindling.cli.option;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.tracker.TrackerOptions;
 import org.kindling.tracker.front.AddressRange;
 import org.kindling.tracker.front.TrustedProxies;

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 
 /** The format of settings files: that of {@link Properties}, in which several lines may set one key. */
 final class SettingsFile {
@@ -23,7 +23,7 @@ final class SettingsFile {
             return parse(TextFile.read(path));
         } catch (IOException e) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "the settings file '" + path + "' cannot be read: " + Await.reason(e), e);
+                    ExitCode.USAGE, "the settings file '" + path + "' cannot be read: " + FileFailure.reason(e), e);
         }
     }
 

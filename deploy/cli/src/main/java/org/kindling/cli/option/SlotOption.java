@@ -3,9 +3,9 @@ package org.kindling.cli.option;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.MachineShare;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.localnet.process.MachineShare;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Option;
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.files.Draft;
-import org.kindling.peer.shell.disk.files.PrivateFiles;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
+import org.kindling.files.PrivateFiles;
 import org.kindling.protocol.announce.TrackerUrl;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -135,7 +135,7 @@ public record StoredOptions(Path folder) {
                 Draft.rewrite(file(), content);
             }
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file() + "' cannot be written: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + file() + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 }

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.SecretFile;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.Printable;
 import picocli.CommandLine.Option;
 

@@ -5,15 +5,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.peer.PeerFolderProbe;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.tracker.TrackerAdministration;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FolderLock;
+import org.kindling.files.TextFile;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.peer.shell.api.JsonClient;
-import org.kindling.peer.shell.disk.files.FolderLock;
-import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.tracker.gate.HostNames;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -124,7 +125,7 @@ public final class TrackerAdminOption {
         } catch (NoSuchFileException e) {
             throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' does not exist; " + ifMissing, e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' cannot be read: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
     }
 

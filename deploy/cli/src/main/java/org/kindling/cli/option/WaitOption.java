@@ -6,8 +6,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code --timeout}: polls a condition until it holds or the time is over. */

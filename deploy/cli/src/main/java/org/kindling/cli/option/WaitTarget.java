@@ -2,7 +2,8 @@ package org.kindling.cli.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
-import org.kindling.cli.StatusText;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.StatusText;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -3,11 +3,11 @@ package org.kindling.cli.peer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.files.FileFailure;
 import org.kindling.peer.shell.disk.store.PeerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +50,7 @@ public final class BackupCommand implements Runnable {
                             .put("bytes", bytes),
                     "copied " + (bytes >> 10) + " KiB to " + copy);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "no backup was made: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "no backup was made: " + FileFailure.reason(e), e);
         }
     }
 

@@ -8,16 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
 import org.kindling.cli.network.ZoneFile;
-import org.kindling.cli.node.Await;
 import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.ShellWord;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
 import org.kindling.peer.boundary.Seed;
-import org.kindling.peer.shell.disk.files.Draft;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.IdentityReader;
 import picocli.CommandLine.Command;
@@ -141,7 +141,7 @@ public final class CapsuleCommand implements Runnable {
             Files.write(draft.of(target), content);
             overwrite.publish(draft);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + target + "' cannot be written: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + target + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 }

@@ -2,7 +2,7 @@ package org.kindling.cli.peer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import org.kindling.cli.Printer;
+import org.kindling.cli.support.Printer;
 
 /**
  * Result of a diagnosis.

@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.MailedText;
-import org.kindling.cli.Redaction;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.SecretFile;
-import org.kindling.cli.option.InvalidOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.InvalidOption;
+import org.kindling.cli.support.MailedText;
+import org.kindling.cli.support.Redaction;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
@@ -53,7 +53,7 @@ public final class Invitation {
             throw new CommandFailed(
                     ExitCode.REFUSED, "'" + text + "' does not contain a capsule: " + e.getMessage(), e);
         } catch (AccessDeniedException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' cannot be read: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' cannot be read: " + FileFailure.reason(e), e);
         } catch (IOException | InvalidPathException e) {
             throw new CommandFailed(
                     ExitCode.USAGE,

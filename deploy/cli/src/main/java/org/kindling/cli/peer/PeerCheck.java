@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.kindling.cli.option.Count;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
 import org.kindling.cli.peer.DoctorReport.Way;
+import org.kindling.cli.support.Count;
 
 /** What ails a running peer, as far as it can tell itself. */
 final class PeerCheck {

@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.Locale;
 
 /** How the members of a network reach the ledger and each other. */
-enum Architecture {
+public enum Architecture {
     /** All members use the ledger of one server. */
     SERVER,
     /** Each member runs a peer; a new one needs an invitation. */
@@ -18,7 +18,7 @@ enum Architecture {
     }
 
     /** For shell completion. */
-    static final class Slugs implements Iterable<String> {
+    public static final class Slugs implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
             return Arrays.stream(values()).map(Architecture::slug).iterator();

@@ -3,7 +3,7 @@ package org.kindling.cli.show;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.node.RunningPeer;
+import org.kindling.localnet.process.RunningPeer;
 import org.kindling.protocol.crypto.KeyPair;
 
 /** A participant of a network, which pays from an account of its own. Thread-safe. */

@@ -3,7 +3,7 @@ package org.kindling.cli.show;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.node.Await;
+import org.kindling.localnet.process.Await;
 import org.kindling.tracker.gate.HostNames;
 
 /** The page of {@code kindling show} for a network that another command has started. */

@@ -17,7 +17,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * @param members number of members at the start
  * @param peers options of the peer with this number, counted from 0; the first ones are validators
  */
-record NetworkPlan(
+public record NetworkPlan(
         Architecture architecture,
         NetworkSpec spec,
         int members,
@@ -36,7 +36,7 @@ record NetworkPlan(
 
     private static final int PROMPT_BLOCKS = 5;
 
-    static NetworkPlan of(
+    public static NetworkPlan of(
             Architecture architecture, int members, long slotMillis, Facilities facilities, String host, Path folder) {
         String name = "show-" + architecture.slug();
         List<KeyPair> validators =

@@ -3,7 +3,7 @@ package org.kindling.cli.show;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import org.kindling.cli.node.RunningPeer;
+import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.protocol.ledger.NetworkSpec;

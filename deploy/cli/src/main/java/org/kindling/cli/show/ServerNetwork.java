@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.node.RunningPeer;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.shell.api.ApiClient;
 

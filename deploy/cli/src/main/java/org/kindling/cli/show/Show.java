@@ -11,13 +11,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the comparison: the clock, the actions of viewers, one after the other, and new networks at a restart. */
-final class Show implements AutoCloseable {
+public final class Show implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Show.class);
     /** Also the time between two payments in each network. */
     private static final long TICK_MILLIS = 250;
@@ -41,7 +41,7 @@ final class Show implements AutoCloseable {
      * @param frames receives the state as JSON twice a second
      * @param isWatched whether anybody reads the frames
      */
-    Show(Function<Executor, ShowRun> runs, Consumer<String> frames, BooleanSupplier isWatched) {
+    public Show(Function<Executor, ShowRun> runs, Consumer<String> frames, BooleanSupplier isWatched) {
         this.runs = () -> runs.apply(workers);
         this.frames = frames;
         this.isWatched = isWatched;
@@ -57,7 +57,7 @@ final class Show implements AutoCloseable {
     }
 
     /** Returns when all networks run. */
-    void start(Consumer<String> progress) {
+    public void start(Consumer<String> progress) {
         startClock();
         run.start(progress, stopper);
     }
@@ -124,7 +124,7 @@ final class Show implements AutoCloseable {
     }
 
     /** Ends a start that has not finished; called from another thread. */
-    void abort() {
+    public void abort() {
         stopper.stop();
     }
 

@@ -13,11 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.node.Stopper;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
 
 /** Networks that run side by side on a common clock, from their start until the next restart. */
-final class ShowRun implements AutoCloseable {
+public final class ShowRun implements AutoCloseable {
     private static final int NEWCOMERS = 3;
     /** In each network, killed ones included. */
     private static final int MEMBERS_MAX = 100;
@@ -45,7 +45,7 @@ final class ShowRun implements AutoCloseable {
     }
 
     /** Networks that are not started yet, in which members pay each other all the time. */
-    static ShowRun of(List<NetworkPlan> plans, Executor workers) {
+    public static ShowRun of(List<NetworkPlan> plans, Executor workers) {
         ShowRun run = new ShowRun(plans.stream().map(LiveNetwork::of).toList(), workers);
         run.networks.forEach(network -> network.follow(run::second));
         run.networks.forEach(network -> run.loads.add(new PaymentSubmitter(network, workers)));

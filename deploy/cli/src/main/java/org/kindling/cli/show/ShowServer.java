@@ -16,20 +16,20 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.kindling.tracker.gate.ApiHttp;
-import org.kindling.tracker.gate.ConnectionLimiter;
-import org.kindling.tracker.gate.EventReaders;
-import org.kindling.tracker.gate.Gate;
+import org.kindling.http.ApiHttp;
+import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.EventReaders;
+import org.kindling.http.Gate;
+import org.kindling.http.Page;
+import org.kindling.http.PathMethods;
+import org.kindling.http.Problem;
 import org.kindling.tracker.gate.HostNames;
-import org.kindling.tracker.gate.PathMethods;
-import org.kindling.tracker.gate.Problem;
-import org.kindling.tracker.page.Page;
 
 /**
  * Serves the page of the comparison. Any viewer may watch; actions require the token, which the page takes from its
  * address.
  */
-final class ShowServer {
+public final class ShowServer {
     private static final ConnectionLimiter.Limits LIMITS = ConnectionLimiter.Limits.standard();
     private static final int TOKEN_BYTES = 16;
 
@@ -64,14 +64,14 @@ final class ShowServer {
     }
 
     /** A new token for the actions. */
-    static String token() {
+    public static String token() {
         byte[] secret = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(secret);
         return HexFormat.of().formatHex(secret);
     }
 
     /** Starts to listen; fails if the address cannot be bound. */
-    static Future<ShowServer> start(
+    public static Future<ShowServer> start(
             Vertx vertx, Show show, HostNames names, int port, String token, boolean isOpenToOthers) {
         Promise<ShowServer> started = Promise.promise();
         Context loop = vertx.getOrCreateContext();
@@ -121,7 +121,7 @@ final class ShowServer {
     }
 
     /** Sends a frame to all viewers. */
-    void send(String frame) {
+    public void send(String frame) {
         if (readers.isRead()) {
             readers.send("data: " + frame + "\n\n");
         }
@@ -183,11 +183,11 @@ final class ShowServer {
         return rows;
     }
 
-    int port() {
+    public int port() {
         return server.actualPort();
     }
 
-    Future<Void> close() {
+    public Future<Void> close() {
         readers.close();
         vertx.cancelTimer(sweepTimer);
         return server.close();

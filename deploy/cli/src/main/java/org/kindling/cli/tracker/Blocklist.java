@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.option.Count;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
@@ -60,7 +60,7 @@ record Blocklist(BlockedTorrents torrents, List<String> unread, int unreadCount)
                 TextFile.forEachLine(file, BYTES_MAX, (line, number) -> add(line, file, number));
             } catch (IOException e) {
                 throw new CommandFailed(
-                        ExitCode.FAILED, "--blocklist '" + file + "' cannot be read: " + Await.reason(e), e);
+                        ExitCode.FAILED, "--blocklist '" + file + "' cannot be read: " + FileFailure.reason(e), e);
             }
         }
 

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
-import org.kindling.peer.shell.disk.files.Draft;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.Hash;
@@ -50,7 +50,7 @@ final class ServedFile {
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,
-                    "'" + file + "' is not a valid list of networks (" + Await.reason(e)
+                    "'" + file + "' is not a valid list of networks (" + FileFailure.reason(e)
                             + "); correct it, use the version of kindling that wrote it, or move it away to start with an"
                             + " empty list",
                     e);

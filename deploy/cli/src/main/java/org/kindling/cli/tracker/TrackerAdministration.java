@@ -10,19 +10,20 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.Folders;
-import org.kindling.cli.node.StartFailed;
-import org.kindling.cli.option.Count;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.peer.PeerFolderProbe;
-import org.kindling.peer.shell.disk.files.BearerToken;
-import org.kindling.peer.shell.disk.files.Draft;
-import org.kindling.peer.shell.disk.files.FolderLock;
-import org.kindling.peer.shell.disk.files.PrivateFiles;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.files.BearerToken;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FolderLock;
+import org.kindling.files.PrivateFiles;
+import org.kindling.localnet.process.Await;
+import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.StartFailed;
 import org.kindling.tracker.Tracker;
 import org.kindling.tracker.admin.AdminOptions;
 import org.kindling.tracker.directory.ServedNetworks;
@@ -109,7 +110,7 @@ public final class TrackerAdministration implements AutoCloseable {
         } catch (FolderLock.InUse e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + FileFailure.reason(e), e);
         }
     }
 
@@ -158,7 +159,7 @@ public final class TrackerAdministration implements AutoCloseable {
             Draft.rewrite(folder.resolve(URL_FILE), (url + "\n").getBytes(US_ASCII));
             return Optional.of(new Opened(url, tokenFile));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + folder + "' cannot be used: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + folder + "' cannot be used: " + FileFailure.reason(e), e);
         }
     }
 
@@ -178,7 +179,7 @@ public final class TrackerAdministration implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new CommandFailed(
-                    ExitCode.FAILED, "'" + lockedFolder.folder() + "' cannot be used: " + Await.reason(e), e);
+                    ExitCode.FAILED, "'" + lockedFolder.folder() + "' cannot be used: " + FileFailure.reason(e), e);
         }
     }
 

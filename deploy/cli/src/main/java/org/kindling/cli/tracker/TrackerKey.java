@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.NewFile;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.SecretFile;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.KeyPair;
 
@@ -30,7 +30,7 @@ final class TrackerKey {
         try {
             SecretFile.requirePrivate(file);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.REFUSED, Await.reason(e), e);
+            throw new CommandFailed(ExitCode.REFUSED, FileFailure.reason(e), e);
         }
         try {
             return KeyPair.fromSeed(Bytes.fromHex(TextFile.value(file)));

@@ -2,7 +2,7 @@ package org.kindling.cli.wallet;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.NewFile;
+import org.kindling.cli.support.NewFile;
 import org.kindling.protocol.crypto.KeyPair;
 import picocli.CommandLine.Option;
 

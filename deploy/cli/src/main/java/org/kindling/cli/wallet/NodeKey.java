@@ -5,12 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.FileFailure;
-import org.kindling.cli.node.SecretFile;
-import org.kindling.peer.shell.disk.files.NewerFormat;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.NewerFormat;
 import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 
@@ -50,7 +49,7 @@ final class NodeKey {
         try {
             new NodeKeyFile(path).replace(key, passphrase, new SecureRandom());
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + path + "' cannot be written: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + path + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 
@@ -68,7 +67,7 @@ final class NodeKey {
         } catch (NewerFormat e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.REFUSED, Await.reason(e), e);
+            throw new CommandFailed(ExitCode.REFUSED, FileFailure.reason(e), e);
         }
     }
 }

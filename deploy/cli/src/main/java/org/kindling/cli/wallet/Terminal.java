@@ -9,8 +9,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.Printable;
 
 /**

@@ -3,9 +3,9 @@ package org.kindling.cli.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ConnectException;
-import org.kindling.cli.CommandFailed;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.ledger.Transaction;
 

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.node.Await;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
 import org.kindling.protocol.crypto.KeyPair;
 
 /**
@@ -57,7 +57,7 @@ public final class ValidatorKey implements Closeable {
             }
             channel.close();
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be locked: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be locked: " + FileFailure.reason(e), e);
         }
         throw new CommandFailed(
                 ExitCode.REFUSED,

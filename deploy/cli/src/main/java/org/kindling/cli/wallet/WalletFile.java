@@ -16,14 +16,14 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.NewFile;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.SecretFile;
-import org.kindling.cli.option.ShellWord;
-import org.kindling.peer.shell.disk.files.PrivateFiles;
-import org.kindling.peer.shell.disk.files.TextFile;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
+import org.kindling.files.PrivateFiles;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.Hash;
@@ -80,7 +80,7 @@ public final class WalletFile {
             PrivateFiles.rewriteForOwner(
                     file, passphrase.map(text -> encrypted(key, text)).orElseGet(() -> plain(key)));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 
@@ -164,7 +164,7 @@ public final class WalletFile {
                     "wallet '" + file + "' does not exist; create it with: kindling wallet new " + ShellWord.of(file),
                     e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
     }
 
@@ -185,7 +185,7 @@ public final class WalletFile {
             }
             return result;
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be locked: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be locked: " + FileFailure.reason(e), e);
         }
     }
 
@@ -193,7 +193,7 @@ public final class WalletFile {
         try {
             SecretFile.requirePrivate(file);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.REFUSED, Await.reason(e), e);
+            throw new CommandFailed(ExitCode.REFUSED, FileFailure.reason(e), e);
         }
     }
 

@@ -2,13 +2,13 @@ package org.kindling.cli.wallet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
-import org.kindling.cli.Printer;
 import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.kindling.cli.Printer;
+import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.KeyPair;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,10 @@
 package org.kindling.cli.wallet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.option.Count;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
 import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

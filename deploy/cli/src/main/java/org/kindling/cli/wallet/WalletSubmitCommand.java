@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.ExitCode;
-import org.kindling.cli.Printer;
-import org.kindling.cli.node.Await;
-import org.kindling.cli.node.SecretFile;
 import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
-import org.kindling.peer.shell.disk.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import picocli.CommandLine.Command;
@@ -90,7 +90,7 @@ final class WalletSubmitCommand implements Runnable {
         try {
             return SignedFile.parse(TextFile.decode(SecretFile.bytes(file, SignedFile.BYTES_MAX)));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + Await.reason(e), e);
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         } catch (IllegalArgumentException | MalformedException e) {
             throw new CommandFailed(
                     ExitCode.REFUSED,

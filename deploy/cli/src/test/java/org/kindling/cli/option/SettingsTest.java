@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.cli.CommandFailed;
 import org.kindling.cli.Main;
+import org.kindling.cli.support.CommandFailed;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.ExitCode;
 
 /** {@code --slot} cannot change an existing network. */
 final class SlotOptionTest {

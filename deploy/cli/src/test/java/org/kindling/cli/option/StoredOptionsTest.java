@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.ExitCode;
 import org.kindling.cli.Main;
+import org.kindling.cli.support.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** What {@code kindling peer --remember} stores, and what later starts make of it. */

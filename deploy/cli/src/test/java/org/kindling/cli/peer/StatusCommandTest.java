@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.kindling.cli.CannedResponses;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.ExitCode;
 
 /** Output of {@code kindling status}, and the conditions of {@code --ready}. */
 final class StatusCommandTest {

@@ -3,7 +3,7 @@ package org.kindling.cli.release;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.kindling.cli.ExitCode;
+import org.kindling.cli.support.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.CommandFailed;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.Hash;

@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.CommandFailed;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.protocol.crypto.KeyPair;
 
 class TrackerKeyTest {

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.kindling.cli.CommandFailed;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.protocol.Bytes;
 
 final class RecoveryWordsTest {

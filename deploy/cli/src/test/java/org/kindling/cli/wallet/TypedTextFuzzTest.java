@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Optional;
-import org.kindling.cli.CommandFailed;
-import org.kindling.cli.MailedText;
-import org.kindling.cli.Redaction;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.MailedText;
+import org.kindling.cli.support.Redaction;
 import org.kindling.protocol.MalformedException;
 
 /** Any pasted text is read or refused, and never crashes its reader. */

@@ -1,0 +1,5 @@
+/** The commands of the lab. */
+@NullMarked
+package org.kindling.cli.lab;
+
+import org.jspecify.annotations.NullMarked;

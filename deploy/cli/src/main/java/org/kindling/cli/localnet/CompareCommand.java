@@ -1,0 +1,257 @@
+package org.kindling.cli.localnet;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.ShutdownSignal;
+import org.kindling.cli.compare.Calibration;
+import org.kindling.cli.compare.Figure;
+import org.kindling.cli.compare.PlanFile;
+import org.kindling.cli.compare.PngDrawing;
+import org.kindling.cli.compare.ProcessNetwork;
+import org.kindling.cli.compare.RealRun;
+import org.kindling.cli.compare.ReportFiles;
+import org.kindling.cli.compare.Summary;
+import org.kindling.cli.lab.SeedRange;
+import org.kindling.cli.option.OverwriteOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.peer.lab.compare.Comparison;
+import org.kindling.peer.lab.compare.Design;
+import org.kindling.peer.lab.compare.FailurePlan;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
+import org.kindling.peer.lab.compare.RunResult;
+import org.kindling.protocol.Printable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kindling compare}: simulates networks of different designs under the same failures. */
+@Command(
+        name = "compare",
+        description = {
+            "Simulate client-server, tracker-only, pure, structured and hybrid networks under the same failures.",
+            "Writes a report with a timeline and a table: report.html, timeline.svg, timeline.png, runs.csv, table.tex."
+                    + " The same command gives the same report."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling compare",
+            "  kindling compare split-in-half --peers 50 --seeds 1..20 --out split",
+            "  kindling compare double-spend",
+            "  kindling compare plan.yaml        with events of your own, see docs/show.md",
+            "  kindling compare newcomers-without-servers --calibrate"
+        })
+public final class CompareCommand implements Runnable {
+    private static final int PEERS = 20;
+    private static final int PEERS_MAX = 2_000;
+    private static final int PROCESSES = 25;
+    private static final int PROCESSES_MAX = 50;
+    /** With the members that a plan adds. */
+    private static final int ALL_PROCESSES_MAX = 100;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private Printer printer;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PLAN",
+            defaultValue = "everything-fails",
+            completionCandidates = Plans.class,
+            description = "What fails: one of ${COMPLETION-CANDIDATES}, or a YAML file (default: ${DEFAULT-VALUE}).")
+    private String plan;
+
+    @Option(
+            names = "--peers",
+            paramLabel = "N",
+            description = "Members of each network at the start, 4 to 2000 (default: 20; 25 with --calibrate).")
+    private @Nullable Integer members;
+
+    private int peers;
+
+    @Option(
+            names = "--seeds",
+            defaultValue = "1..5",
+            paramLabel = "A..B",
+            description = "Range of seeds, both ends included (default: ${DEFAULT-VALUE}).")
+    private String seeds;
+
+    @Option(
+            names = "--out",
+            defaultValue = "comparison",
+            paramLabel = "DIR",
+            description = "Directory of the report (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Option(
+            names = "--calibrate",
+            description = "Run the plan once with real processes, at most 50, and compare the figures with those of the"
+                    + " simulated hybrid network.")
+    private boolean isCalibrating;
+
+    /** For shell completion. */
+    static final class Plans implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return PlanFile.INCLUDED.iterator();
+        }
+    }
+
+    @Mixin
+    private OverwriteOption overwrite;
+
+    @Override
+    public void run() {
+        int most = isCalibrating ? PROCESSES_MAX : PEERS_MAX;
+        peers = Objects.requireNonNullElse(members, isCalibrating ? PROCESSES : PEERS);
+        if (peers < 4 || peers > most) {
+            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 4 to " + most);
+        }
+        SeedRange range = SeedRange.parse(seeds);
+        FailurePlan failures = PlanFile.read(plan);
+        PlanFile.warnings(failures, peers).forEach(printer::message);
+        if (isCalibrating) {
+            calibrate(failures, range);
+            return;
+        }
+        ReportFiles.requireWritable(out, overwrite);
+        PngDrawing.prepare();
+        AtomicBoolean isStopped = new AtomicBoolean();
+        ShutdownSignal.prepare(() -> isStopped.set(true));
+        long start = System.nanoTime();
+        List<RunResult> results = new Comparison(failures, List.of(Design.values()), peers, range.from(), range.to())
+                .run(
+                        (done, all, share) -> printer.message(progress(done, all, share, System.nanoTime() - start)),
+                        isStopped::get);
+        if (results.isEmpty()) {
+            throw new CommandFailed(ExitCode.FAILED, "interrupted before the first run was finished");
+        }
+        Summary summary = new Summary(failures, peers, results);
+        String command = "kindling compare " + ShellWord.of(plan) + " --peers " + peers + " --seeds " + range;
+        String setup =
+                peers + " members, " + Summary.counted(summary.seeds(), "seed") + " (" + range + "), " + version();
+        List<Path> files = new ReportFiles(summary, setup, Printable.line(command)).write(out, overwrite);
+        print(failures, summary, files);
+    }
+
+    private void calibrate(FailurePlan failures, SeedRange range) {
+        int processes = peers
+                + failures.effects(peers).stream()
+                        .filter(effect -> Set.of(Kind.NEWCOMERS, Kind.INVITED)
+                                .contains(effect.incident().kind()))
+                        .mapToInt(FailurePlan.Effect::members)
+                        .sum();
+        if (processes > ALL_PROCESSES_MAX) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "with its new members the plan needs " + processes + " processes; --calibrate starts at most "
+                            + ALL_PROCESSES_MAX + ", so add fewer or leave out --calibrate");
+        }
+        Stopper stopper = new Stopper();
+        ShutdownSignal.prepare(stopper::stop);
+        List<RunResult> simulated = new Comparison(failures, List.of(Design.HYBRID), peers, range.from(), range.to())
+                .run(
+                        (done, all, share) -> printer.message(done + " of " + Summary.counted(all, "simulated run")),
+                        stopper::isStopped);
+        Path folder = Folders.temporary("calibration");
+        try (ProcessNetwork network = new ProcessNetwork(folder, peers, Comparison.SLOT_MILLIS)) {
+            network.start(printer::message, stopper);
+            printer.message("the network runs; the plan takes " + failures.seconds() + " s");
+            RealRun run = new RealRun(failures, network, peers, stopper);
+            RunResult real = run.run();
+            if (stopper.isStopped()) {
+                throw new CommandFailed(ExitCode.FAILED, "interrupted before the plan had ended");
+            }
+            Summary summary = new Summary(failures, peers, simulated);
+            print(failures, new Calibration(summary, real, network.startSeconds(), run.overloaded()));
+        } catch (StartFailed e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        } finally {
+            Folders.delete(folder);
+        }
+    }
+
+    private void print(FailurePlan failures, Calibration calibration) {
+        if (printer.isJson()) {
+            ObjectNode shape = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("plan", failures.name())
+                    .put("members", peers);
+            shape.set("figures", calibration.json());
+            printer.json(shape);
+            return;
+        }
+        printer.line(failures.title());
+        printer.table(List.of("", "simulated", peers + " processes", ""), calibration.table());
+    }
+
+    private String version() {
+        try {
+            IVersionProvider provider = spec.root().versionProvider();
+            return provider == null ? "kindling" : String.join(" ", provider.getVersion());
+        } catch (Exception e) {
+            throw new IllegalStateException("the version is unknown", e);
+        }
+    }
+
+    private static String progress(int done, int all, double share, long nanos) {
+        Duration left = Duration.ofNanos(Math.round(nanos / share * (1 - share)));
+        return String.format(
+                Locale.ROOT, "%d of %d runs, about %d:%02d left", done, all, left.toMinutes(), left.toSecondsPart());
+    }
+
+    private void print(FailurePlan failures, Summary summary, List<Path> files) {
+        if (printer.isJson()) {
+            ObjectNode shape = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("plan", failures.name())
+                    .put("members", peers)
+                    .put("seeds", summary.seeds());
+            ObjectNode designs = shape.putObject("designs");
+            ObjectNode best = shape.putObject("best");
+            ObjectNode definitions = shape.putObject("definitions");
+            for (Design design : summary.designs()) {
+                ObjectNode medians = designs.putObject(design.slug());
+                for (Figure figure : Figure.values()) {
+                    medians.put(figure.slug(), summary.median(figure, design));
+                }
+                summary.wins(design).stream().map(Figure::slug).forEach(best.putArray(design.slug())::add);
+                definitions.put(design.slug(), design.definition());
+            }
+            summary.notes().forEach(shape.putArray("notes")::add);
+            PlanFile.warnings(failures, peers).forEach(shape.putArray("warnings")::add);
+            files.forEach(file -> shape.withArray("files").add(file.toString()));
+            printer.json(shape);
+            return;
+        }
+        printer.line(failures.title());
+        printer.table(summary.heads(), summary.textRows());
+        printer.line("");
+        printer.line("Medians and ranges of " + Summary.counted(summary.seeds(), "seed") + ";" + Summary.BEST
+                + " marks the best designs where they differ.");
+        summary.notes().forEach(printer::line);
+        printer.line("");
+        files.forEach(file -> printer.line("wrote " + Printable.line(file.toString())));
+    }
+}

@@ -1,0 +1,238 @@
+package org.kindling.cli.localnet;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.kindling.cli.ShutdownSignal;
+import org.kindling.cli.demo.DemoOutput;
+import org.kindling.cli.demo.DemoResult;
+import org.kindling.cli.demo.Demonstration;
+import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.network.StakeNetwork;
+import org.kindling.cli.option.ConsensusOption;
+import org.kindling.cli.option.SlotOption;
+import org.kindling.cli.option.StakeOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.wallet.WalletCommand;
+import org.kindling.cli.wallet.WalletFile;
+import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.MachineShare;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.NetworkSpec;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code kindling demo}: shows that a network survives the loss of its tracker. */
+@Command(
+        name = "demo",
+        description = {
+            "Show that a network keeps working after its tracker is killed.",
+            "Starts a tracker and peers, kills the tracker, adds new peers without one, and kills and restarts a peer."
+                    + " At the end it compares the ledgers of all peers and what is final in them."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling demo",
+            "  kindling demo --peers 50 --duration 60s",
+            "  kindling demo --peers 150 --slot 5s",
+            "  kindling demo --mode pure            without a tracker from the start",
+            "  kindling demo --consensus pow        with miners; no block ever becomes final",
+            "  kindling demo --json > verdict.json",
+            "",
+            "Exit codes: 0 verdict ok, 1 any other verdict."
+        })
+public final class DemoCommand implements Callable<Integer> {
+    private static final int ACCOUNTS = 8;
+    private static final long INTERVAL_MILLIS = 1_000;
+    private static final long REWARD = 50;
+    /** Rationale: more validators cost CPU time on this machine and show nothing new. */
+    private static final int VALIDATORS_MAX = 20;
+
+    private static final int HALF_LIFE_BLOCKS = 20;
+    private static final double HASHES_PER_SECOND_MAX = 12_000;
+    private static final String NAME = "demo";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--peers",
+            defaultValue = "12",
+            paramLabel = "N",
+            description = "Number of peers, 3 to 200 (default: ${DEFAULT-VALUE}).")
+    private int peers;
+
+    @Option(
+            names = "--duration",
+            defaultValue = "40s",
+            paramLabel = "TIME",
+            description = "How long to submit transactions, such as 40s or 2m (default: ${DEFAULT-VALUE}).")
+    private String duration;
+
+    @Option(
+            names = "--seed",
+            defaultValue = "1",
+            paramLabel = "N",
+            description = "Seed that selects payers, amounts and the killed peer (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Option(
+            names = "--mode",
+            defaultValue = "hybrid",
+            paramLabel = "MODE",
+            completionCandidates = ModeNames.class,
+            description = "hybrid starts a tracker and kills it, pure never starts one (default: ${DEFAULT-VALUE}).")
+    private Mode mode;
+
+    @Mixin
+    private ConsensusOption consensus;
+
+    @Mixin
+    private SlotOption slot;
+
+    @Option(
+            names = "--keep",
+            description = "Keep the network running after the verdict until Ctrl-C, and keep its data.")
+    private boolean isKept;
+
+    @Option(names = "--json", description = "Print one JSON object on stdout and the progress on stderr.")
+    private boolean isJson;
+
+    /** Whether the network starts with a tracker. */
+    enum Mode {
+        HYBRID,
+        PURE
+    }
+
+    /** The modes in lower case, for shell completion. */
+    static final class ModeNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.stream(Mode.values())
+                    .map(mode -> mode.name().toLowerCase(Locale.ROOT))
+                    .iterator();
+        }
+    }
+
+    @Override
+    public Integer call() {
+        if (peers < 3 || peers > 200) {
+            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 3 to 200");
+        }
+        Duration time = Durations.positive("--duration", duration);
+        consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, StakeOption.FLAGS);
+        long slotMillis = consensus.isStake() ? slot.millis(peers, INTERVAL_MILLIS) : INTERVAL_MILLIS;
+        Path folder = isKept ? Folders.kept("demo") : Folders.temporary("demo");
+        List<KeyPair> validators = StakeNetwork.freshKeys(consensus.isStake() ? Math.min(peers, VALIDATORS_MAX) : 0);
+        NetworkSpec network = consensus.isStake() ? onStake(validators, slotMillis) : onWork();
+        DemoOutput demoOutput = new DemoOutput(
+                isJson ? spec.commandLine().getErr() : spec.commandLine().getOut(),
+                !isJson && CommandLine.Help.Ansi.AUTO.enabled());
+        Demonstration demonstration = new Demonstration(
+                new Demonstration.Plan(
+                        network,
+                        accounts(),
+                        validators,
+                        peers,
+                        time,
+                        seed,
+                        mode == Mode.PURE,
+                        isKept,
+                        limits(),
+                        folder),
+                demoOutput);
+        printPlan(demoOutput, network, folder);
+        ShutdownSignal.prepare(demonstration::abort);
+        try {
+            DemoResult demoResult = demonstration.run(verdict -> printResult(demoOutput, verdict), page -> {
+                demoOutput.event("the network keeps running until Ctrl-C; its page is " + page);
+                ShutdownSignal.await();
+            });
+            return demoResult.isOk() ? ExitCode.OK.code() : ExitCode.FAILED.code();
+        } catch (StartFailed | UncheckedIOException e) {
+            throw new CommandFailed(ExitCode.FAILED, "the demonstration broke off: " + e.getMessage(), e);
+        } finally {
+            if (!isKept) {
+                Folders.delete(folder);
+            }
+        }
+    }
+
+    private static NetworkSpec onStake(List<KeyPair> validators, long slotMillis) {
+        return StakeNetwork.development(NAME, validators, slotMillis, ACCOUNTS);
+    }
+
+    private NetworkSpec onWork() {
+        double hashRate = peers * limits().mining().hashesPerSecond();
+        return NetworkFiles.spec(new NetworkFiles.Plan(
+                NAME,
+                WalletCommand.PREFIX,
+                System.currentTimeMillis(),
+                INTERVAL_MILLIS,
+                INTERVAL_MILLIS * HALF_LIFE_BLOCKS,
+                hashRate,
+                REWARD,
+                NetworkFiles.devAllocations(NAME, ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
+    }
+
+    private static List<KeyPair> accounts() {
+        List<KeyPair> accounts = new ArrayList<>();
+        for (int i = 0; i < ACCOUNTS; i++) {
+            accounts.add(NetworkFiles.devKey(NAME, i));
+        }
+        return accounts;
+    }
+
+    /** Caps the hash rate of all miners together at a tenth of a core. */
+    private Limits limits() {
+        Limits.Mining standard = Limits.standard().mining();
+        double each = Math.min(standard.hashesPerSecond(), HASHES_PER_SECOND_MAX / peers);
+        return MachineShare.limits(peers)
+                .withMining(new Limits.Mining(each, standard.sliceMillis(), standard.templateMillis()));
+    }
+
+    private void printPlan(DemoOutput demoOutput, NetworkSpec network, Path folder) {
+        demoOutput.plain("Kindling demonstration: " + peers + " peers, " + duration + ", seed " + seed + ", "
+                + mode.name().toLowerCase(Locale.ROOT));
+        demoOutput.plain("  network       " + network.id().hex());
+        demoOutput.plain("  blocks        one every " + network.blockIntervalMillis() / 1_000.0 + " s");
+        demoOutput.plain("  data          " + folder + (isKept ? "" : " (removed at the end)"));
+        for (int i = 0; i < ACCOUNTS; i++) {
+            KeyPair account = accounts().get(i);
+            String address = Address.of(account.publicKey()).text(network.addressPrefix());
+            String wallet = "";
+            if (isKept) {
+                Path file = folder.resolve("dev-" + (i + 1) + ".wallet");
+                WalletFile.create(file, account);
+                wallet = "  " + file;
+            }
+            demoOutput.plain("  dev account   " + address + "  " + StakeNetwork.DEVELOPMENT_UNITS + " units" + wallet);
+        }
+    }
+
+    private void printResult(DemoOutput demoOutput, DemoResult demoResult) {
+        Printer printer = new Printer(spec);
+        if (isJson) {
+            printer.json(demoResult.json());
+        } else {
+            demoOutput.verdict(demoResult);
+        }
+    }
+}

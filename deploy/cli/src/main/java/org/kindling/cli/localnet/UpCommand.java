@@ -1,0 +1,320 @@
+package org.kindling.cli.localnet;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.Failures;
+import org.kindling.cli.ShutdownSignal;
+import org.kindling.cli.localnet.UpNetwork.Member;
+import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.network.StakeNetwork;
+import org.kindling.cli.node.StopRequest;
+import org.kindling.cli.option.ConsensusOption;
+import org.kindling.cli.option.SlotOption;
+import org.kindling.cli.option.StakeOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.wallet.WalletCommand;
+import org.kindling.cli.wallet.WalletFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FolderLock;
+import org.kindling.files.TextFile;
+import org.kindling.localnet.process.MachineShare;
+import org.kindling.localnet.process.PeerWaves;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.NetworkSpec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code kindling up}: runs a tracker and peers on this machine. */
+@Command(
+        name = "up",
+        description = {
+            "Run a network on this machine until Ctrl-C, SIGTERM or 'kindling stop'.",
+            "Starts a tracker and peers. The next start on the same directory resumes the network."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling up --peers 4 --data net               all peers in this process",
+            "  kindling up --peers 4 --data net --processes   one process per peer",
+            "  kindling up --peers 4 --data net --no-tracker  without a tracker",
+            "  kindling up --data net --consensus pow         a new network with miners"
+        })
+public final class UpCommand implements Runnable {
+    static final int DEV_ACCOUNTS = 4;
+    private static final int PEERS = 4;
+    private static final long REWARD = 50;
+    private static final long INTERVAL_MILLIS = 2_000;
+    /** Rationale: more validators cost CPU time on this machine without a benefit. */
+    private static final int VALIDATORS_MAX = 20;
+
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+    private static final long POLL_MILLIS = 200;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--peers",
+            paramLabel = "N",
+            description = "Number of peers, 1 to 200 (default: as many as the directory has, or 4 in a new one).")
+    private @Nullable Integer requested;
+
+    private int peers;
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Data directory of the network.")
+    private Path data;
+
+    @Mixin
+    private ConsensusOption consensus;
+
+    @Mixin
+    private SlotOption slot;
+
+    @Option(names = "--processes", description = "Run each peer in its own process.")
+    private boolean isProcesses;
+
+    @Option(names = "--no-tracker", description = "Do not start a tracker.")
+    private boolean isTrackerless;
+
+    @Option(names = "--json", description = "Print one JSON object when the network is ready.")
+    private boolean isJson;
+
+    /** When the progress was last printed. */
+    private long progressNanos = System.nanoTime();
+
+    @Override
+    public void run() {
+        peers = requested == null ? existingPeers().orElse(PEERS) : requested;
+        if (peers < 1 || peers > 200) {
+            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 1 to 200");
+        }
+        if (FolderLock.isHeldElsewhere(lockFolder(data)) || FolderLock.isHeldElsewhere(data.resolve("peer-1"))) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the network in '" + data
+                            + "' is already running; choose another directory, or stop it first: kindling stop --data "
+                            + ShellWord.of(data));
+        }
+        NetworkSpec network = network();
+        ShutdownSignal.prepare();
+        try {
+            Path own = Files.createDirectories(lockFolder(data));
+            FolderLock lock = FolderLock.take(own, "network", () -> {});
+            Stopper watch = new StopRequest(own).watch(ShutdownSignal::stop);
+            try (lock) {
+                run(network);
+            } finally {
+                watch.stop();
+            }
+        } catch (FolderLock.InUse e) {
+            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + FileFailure.reason(e), e);
+        }
+    }
+
+    /** The directory that is locked while the network runs, also if none of its peers does. */
+    public static Path lockFolder(Path data) {
+        return data.resolve(".up");
+    }
+
+    /** The data directories of the peers of a network. */
+    public static List<Path> peerFolders(Path data) {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> data.resolve("peer-" + number))
+                .takeWhile(Files::exists)
+                .toList();
+    }
+
+    private void run(NetworkSpec network) {
+        Printer printer = new Printer(spec);
+        try (UpNetwork up = new UpNetwork(data, network, isProcesses, MachineShare.limits(peers), printer::message)) {
+            Optional<String> tracker = isTrackerless ? Optional.empty() : Optional.of(up.startTracker());
+            startPeers(up, tracker, printer);
+            awaitAnswers(up.members(), printer);
+            if (!ShutdownSignal.isRequested()) {
+                warnIfTooFew(network);
+                announce(network, tracker, up.openPage(), up.members());
+            } else {
+                Failures.interrupted();
+            }
+            ShutdownSignal.await();
+        } catch (StartFailed e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The number of peers with a directory; empty for a new network. */
+    private OptionalInt existingPeers() {
+        int count = peerFolders(data).size();
+        return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
+    }
+
+    /** Waits without a time limit, because a peer with a long history may start for minutes. */
+    private void awaitAnswers(List<Member> members, Printer printer) {
+        List<Member> silent = new ArrayList<>(members);
+        while (!ShutdownSignal.isRequested()) {
+            silent.removeIf(Member::answers);
+            if (silent.isEmpty()) {
+                return;
+            }
+            silent.stream().filter(member -> !member.isRunning()).findFirst().ifPresent(ended -> {
+                throw new StartFailed("the peer in " + ended.folder() + " ended before it was ready; its log is "
+                        + ended.folder().resolve("peer.log"));
+            });
+            printProgress((members.size() - silent.size()) + " of " + members.size() + " peers answer", printer);
+            ShutdownSignal.isRequestedWithin(POLL_MILLIS);
+        }
+    }
+
+    private void startPeers(UpNetwork up, Optional<String> tracker, Printer printer) {
+        PeerWaves<Member> waves = new PeerWaves<>(
+                peers,
+                Member::isLinked,
+                message -> printProgress(message, printer),
+                () -> ShutdownSignal.isRequestedWithin(POLL_MILLIS));
+        for (int number = 1; number <= peers && !ShutdownSignal.isRequested(); number++) {
+            Member next = up.startPeer(number, tracker);
+            try {
+                waves.started(next);
+            } catch (StartFailed stalled) {
+                if (number < peers) {
+                    throw stalled;
+                }
+                printer.message("warning: " + stalled.getMessage());
+            }
+        }
+    }
+
+    private void printProgress(String message, Printer printer) {
+        long now = System.nanoTime();
+        if (now - progressNanos >= PROGRESS_INTERVAL.toNanos()) {
+            progressNanos = now;
+            printer.message(message);
+        }
+    }
+
+    /** Reads the network in the data directory, or creates one with funded development accounts. */
+    private NetworkSpec network() {
+        if (Files.exists(data.resolve(NetworkFiles.SPEC_FILE))) {
+            NetworkSpec existing = NetworkFiles.read(data);
+            consensus.requireKind(existing, data);
+            slot.requireSame(existing, data);
+            return existing;
+        }
+        consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, StakeOption.FLAGS);
+        Path last = data.toAbsolutePath().normalize().getFileName();
+        if (last == null) {
+            throw new CommandFailed(ExitCode.USAGE, "--data is '" + data + "'; name a directory for the network");
+        }
+        String name = last.toString().replaceAll("[^a-zA-Z0-9-]", "-");
+        String cut = name.substring(0, Math.min(32, name.length()));
+        NewFile.writeAll(data, NetworkFiles.SPEC_FILE, folder -> {
+            NetworkFiles.write(folder, consensus.isStake() ? onStake(cut, folder) : onWork(cut));
+            for (int i = 0; i < DEV_ACCOUNTS; i++) {
+                WalletFile.create(folder.resolve("dev-" + (i + 1) + ".wallet"), NetworkFiles.devKey(cut, i));
+            }
+        });
+        return NetworkFiles.read(data);
+    }
+
+    /** Warns if too few peers were started for blocks to become final. */
+    private void warnIfTooFew(NetworkSpec network) {
+        int validators = network.voting().founders().size();
+        if (validators > 0 && 3 * Math.min(peers, validators) <= 2 * validators) {
+            new Printer(spec)
+                    .message("warning: " + Math.min(peers, validators) + " of " + validators
+                            + " validators run here, so no block becomes final; --peers " + validators
+                            + " starts them all");
+        }
+    }
+
+    private NetworkSpec onStake(String name, Path keyFolder) {
+        List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, VALIDATORS_MAX));
+        StakeNetwork.writeKeys(keyFolder, validators);
+        return StakeNetwork.development(name, validators, slot.millis(peers, INTERVAL_MILLIS), DEV_ACCOUNTS);
+    }
+
+    private NetworkSpec onWork(String name) {
+        return NetworkFiles.spec(new NetworkFiles.Plan(
+                name,
+                WalletCommand.PREFIX,
+                System.currentTimeMillis(),
+                INTERVAL_MILLIS,
+                INTERVAL_MILLIS * 20,
+                peers * 1000.0,
+                REWARD,
+                NetworkFiles.devAllocations(name, DEV_ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
+    }
+
+    private void announce(NetworkSpec network, Optional<String> tracker, Optional<String> page, List<Member> members) {
+        Printer printer = new Printer(spec);
+        if (isJson) {
+            ObjectNode shape = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("network", network.id().hex());
+            tracker.ifPresent(url -> shape.put("tracker", url));
+            page.ifPresent(url -> shape.put("page", url));
+            ArrayNode list = shape.putArray("peers");
+            for (Member member : members) {
+                list.addObject()
+                        .put("data", member.folder().toString())
+                        .put("api", api(member))
+                        .put("pid", member.pid());
+            }
+            printer.json(shape);
+            return;
+        }
+        printer.line("network " + network.name() + "  " + network.id().hex());
+        tracker.ifPresent(url -> printer.line("tracker " + url));
+        page.ifPresent(url -> printer.line("page    " + url));
+        List<List<String>> rows = new ArrayList<>();
+        for (Member member : members) {
+            rows.add(List.of(member.folder().toString(), api(member), Long.toString(member.pid())));
+        }
+        printer.line("");
+        printer.table(List.of("data", "API and page", "process"), rows);
+        printer.line("");
+        for (int i = 0; i < DEV_ACCOUNTS; i++) {
+            Path wallet = data.resolve("dev-" + (i + 1) + ".wallet");
+            if (Files.exists(wallet)) {
+                printer.line(
+                        wallet + "  " + Address.of(WalletFile.publicKey(wallet)).text(network.addressPrefix()));
+            }
+        }
+        printer.line("");
+        printer.line("until Ctrl-C or 'kindling stop'; in another terminal: kindling status --data "
+                + ShellWord.of(data.resolve("peer-1")));
+    }
+
+    private static String api(Member member) {
+        try {
+            return TextFile.value(member.folder().resolve(RunningPeer.API_FILE));
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    ExitCode.FAILED, "the peer in " + member.folder() + " did not write the URL of its API", e);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.kindling.cli.support;
+
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Converters for options that accept whole numbers in a range. */
+public final class Count {
+    private Count() {}
+
+    /** A number with its noun: {@code 1 link}, {@code 2 links}. */
+    public static String of(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** 0 or more. */
+    public static final class FromZero implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return within(text, 0, Long.MAX_VALUE);
+        }
+    }
+
+    /** 1 to 1,000,000,000. */
+    static final class FromOne implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return between(text, 1, 1_000_000_000);
+        }
+    }
+
+    /** An amount of units to transfer: 1 or more. */
+    public static final class Units implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return within(text, 1, Long.MAX_VALUE);
+        }
+    }
+
+    /** Length of a list: 1 to 100. */
+    public static final class Lines implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return between(text, 1, 100);
+        }
+    }
+
+    /** A timeout in seconds: 0, which checks once, to one year. */
+    public static final class Seconds implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return between(text, 0, 31_536_000);
+        }
+    }
+
+    /** @throws TypeConversionException if the text is not a whole number in this range */
+    public static int between(String text, int least, int most) {
+        return Math.toIntExact(within(text, least, most));
+    }
+
+    private static long within(String text, long least, long most) {
+        String bounds = most == Long.MAX_VALUE ? "of " + least + " or more" : "from " + least + " to " + most;
+        boolean isWhole = text.strip().matches("-?[0-9]{1,18}");
+        long value = isWhole ? Long.parseLong(text.strip()) : least - 1;
+        if (value < least || value > most) {
+            throw new TypeConversionException("'" + text + "' is not a whole number " + bounds);
+        }
+        return value;
+    }
+}

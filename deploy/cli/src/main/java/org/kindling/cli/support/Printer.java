@@ -1,0 +1,135 @@
+package org.kindling.cli.support;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.protocol.Printable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Output of a command, with the option {@code --json}: results on stdout, messages on stderr. */
+public final class Printer {
+    private static final Pattern GRAPHEME = Pattern.compile("\\X");
+
+    /** The large ranges of Unicode TR 11, and the selector that makes a symbol an emoji. */
+    private static final Pattern WIDE = Pattern.compile("[\\u1100-\\u115F\\u2E80-\\uA4CF\\uAC00-\\uD7A3\\uF900-\\uFAFF"
+            + "\\uFE0F\\uFF01-\\uFF60\\x{1F1E6}-\\x{1FAFF}\\x{20000}-\\x{3FFFD}]");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(names = "--json", description = "Print the result as JSON.")
+    private boolean isJson;
+
+    /** For {@code @Mixin}. */
+    public Printer() {}
+
+    /** For a command that describes {@code --json} itself, or does not have it. */
+    public Printer(CommandSpec command) {
+        this.command = command;
+    }
+
+    /**
+     * Makes picocli write UTF-8 to files and pipes, and to terminals whose locale has only ASCII. Rationale: Java 17
+     * would put question marks into names and references, also in JSON and CSV.
+     */
+    public static void preferUtf8() {
+        for (String property : List.of("sun.stdout.encoding", "sun.stderr.encoding")) {
+            String terminal = System.getProperty(property);
+            if (terminal == null
+                    || terminal.equals("US-ASCII")
+                    || StandardCharsets.US_ASCII.aliases().contains(terminal)) {
+                System.setProperty(property, StandardCharsets.UTF_8.name());
+            }
+        }
+    }
+
+    public boolean isJson() {
+        return isJson;
+    }
+
+    /** Prints one of the two, as {@code --json} demands. */
+    public void result(JsonNode node, String text) {
+        if (isJson) {
+            json(node);
+        } else {
+            line(text);
+        }
+    }
+
+    /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
+    public void json(JsonNode node) {
+        print(Printable.escaped(node.toPrettyString(), Printer::jsonEscape));
+    }
+
+    /** Jackson has escaped the control characters of ASCII in strings; the remaining ones are layout. */
+    private static String jsonEscape(String character) {
+        return character.charAt(0) < ' '
+                ? character
+                : character
+                        .chars()
+                        .mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
+                        .collect(Collectors.joining());
+    }
+
+    public void line(String text) {
+        print(Printable.lines(text));
+    }
+
+    /** Prints the text as a QR code. */
+    public void qr(String content) {
+        print(QrText.of(content));
+    }
+
+    private void print(String text) {
+        PrintWriter out = command.commandLine().getOut();
+        out.println(text);
+        out.flush();
+    }
+
+    /** Prints a message about progress to stderr. */
+    public void message(String text) {
+        PrintWriter err = command.commandLine().getErr();
+        err.println(Printable.lines(text));
+        err.flush();
+    }
+
+    /** Prints left-aligned columns with two spaces between them. */
+    public void table(List<String> heads, List<List<String>> rows) {
+        List<List<String>> lines = Stream.concat(Stream.of(heads), rows.stream())
+                .map(row -> row.stream().map(Printable::line).toList())
+                .toList();
+        int[] widths = new int[heads.size()];
+        for (int column = 0; column < widths.length; column++) {
+            for (List<String> row : lines) {
+                widths[column] = Math.max(widths[column], width(row.get(column)));
+            }
+        }
+        lines.forEach(row -> line(row(row, widths)));
+    }
+
+    private static String row(List<String> cells, int[] widths) {
+        StringBuilder line = new StringBuilder();
+        for (int column = 0; column < widths.length; column++) {
+            line.append(cells.get(column));
+            if (column < widths.length - 1) {
+                line.append(" ".repeat(widths[column] - width(cells.get(column)) + 2));
+            }
+        }
+        return line.toString();
+    }
+
+    /** Columns on a terminal: one for a letter with its marks, two for East Asian characters and emoji. */
+    private static int width(String text) {
+        return GRAPHEME.matcher(text)
+                .results()
+                .mapToInt(grapheme -> WIDE.matcher(grapheme.group()).find() ? 2 : 1)
+                .sum();
+    }
+}

@@ -1,0 +1,49 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.kindling</groupId>
+    <artifactId>kindling</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>kindling-localnet</artifactId>
+  <name>Kindling local networks</name>
+  <description>Networks on one machine, for demonstrations, comparisons and tests.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-peer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-lab</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Annotations used by Vert.x; without them javac prints a warning for each. -->
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-codegen-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-codegen-json</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-tracker</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

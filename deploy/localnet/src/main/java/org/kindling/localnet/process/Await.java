@@ -1,0 +1,39 @@
+package org.kindling.localnet.process;
+
+import io.vertx.core.Future;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.kindling.files.FileFailure;
+
+/** Blocks until a Vert.x future completes. */
+public final class Await {
+    private static final long TIMEOUT_SECONDS = 120;
+
+    private Await() {}
+
+    /**
+     * Returns the result of the future.
+     *
+     * @param what the message if it fails
+     * @throws StartFailed if the future fails or takes longer than two minutes
+     */
+    public static <T> T result(Future<T> future, String what) {
+        return result(future, what, TIMEOUT_SECONDS);
+    }
+
+    /** As {@link #result(Future, String)} with another time limit. */
+    static <T> T result(Future<T> future, String what, long timeoutSeconds) {
+        try {
+            return future.toCompletionStage().toCompletableFuture().get(timeoutSeconds, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new StartFailed(what + ": " + FileFailure.reason(cause), cause);
+        } catch (TimeoutException e) {
+            throw new StartFailed(what + ": timed out after " + timeoutSeconds + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartFailed(what + ": interrupted", e);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.kindling.localnet.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A peer in its own operating-system process, started from the class path of this one. */
+public record PeerProcess(Process process) {
+    private static final long EXIT_TIMEOUT_SECONDS = 15;
+    /** The launcher's options for a peer where the cryptography is native code (decision 19). */
+    public static final List<String> COMPILER_OPTIONS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
+            "-XX:-UseDynamicNumberOfCompilerThreads",
+            "-XX:Tier3MinInvocationThreshold=2",
+            "-XX:Tier3CompileThreshold=1000");
+
+    /** The launcher's options for the memory of a peer (decision 19). */
+    public static final List<String> MEMORY_OPTIONS = List.of(
+            "-Xms16m",
+            "-XX:NewRatio=4",
+            "-XX:MinHeapFreeRatio=15",
+            "-XX:MaxHeapFreeRatio=20",
+            "-XX:-ShrinkHeapInSteps",
+            "-XX:MarkSweepDeadRatio=0",
+            "-XX:TrimNativeHeapInterval=5000",
+            "-Dkindling.adaptiveHeap=true");
+
+    /**
+     * Starts {@code kindling} with these arguments and the options of this JVM. Its output goes to {@code peer.log} in
+     * the data directory; the log of the previous run is kept as {@code peer.log.old}.
+     *
+     * @param mainClass main class of the command
+     */
+    public static PeerProcess start(String mainClass, Path folder, List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-Xmx256m"));
+        // As in the launcher, the options of an operator replace the defaults, with which they could conflict.
+        if (System.getenv("KINDLING_JAVA_OPTS") == null) {
+            command.addAll(GarbageCollector.isChosenIn(System.getenv()) ? List.of() : MEMORY_OPTIONS);
+            command.addAll(NativeCode.loads() ? COMPILER_OPTIONS : List.of());
+        }
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(ClassArchives.ofLauncher()
+                .filter(archives -> Files.isReadable(archives.peer()))
+                .map(archives -> List.of(
+                        "-XX:SharedArchiveFile=" + archives.peer(),
+                        "-cp",
+                        archives.peerJar().toString()))
+                .orElse(List.of("-cp", System.getProperty("java.class.path"))));
+        command.add(mainClass);
+        command.addAll(arguments);
+        File log = folder.resolve("peer.log").toFile();
+        try {
+            Files.createDirectories(folder);
+            if (log.exists()) {
+                Files.move(log.toPath(), folder.resolve("peer.log.old"), StandardCopyOption.REPLACE_EXISTING);
+            }
+            return new PeerProcess(Leftovers.start(
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log)));
+        } catch (IOException e) {
+            throw new StartFailed("cannot start a process for the peer in " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
+    /** Calls the listener when the process ends for any reason; on another thread. */
+    public void onExit(Runnable listener) {
+        Thread watch = new Thread(() -> awaitExit(listener), "watch-" + process.pid());
+        watch.setDaemon(true);
+        watch.start();
+    }
+
+    private void awaitExit(Runnable listener) {
+        try {
+            process.waitFor();
+            listener.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Sends SIGTERM, and SIGKILL after 15 seconds. Windows ends the process at once, which a peer survives. */
+    public void close() {
+        process.destroy();
+        try {
+            if (!process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package org.kindling.localnet.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Temporary directories of commands. */
+final class FoldersTest {
+    @Test
+    void theDirectoryOfAKilledCommandIsDeletedAndNoOther() throws Exception {
+        Path killed = Files.createTempDirectory("kindling-killed-");
+        Files.createFile(killed.resolve("deleted-when-unlocked"));
+        Files.writeString(killed.resolve("lock"), "1");
+        Files.createDirectories(killed.resolve("peer-1/snapshots"));
+        Path peer = Files.createTempDirectory("kindling-peer-");
+        Files.writeString(peer.resolve("lock"), "1");
+
+        Path first = Folders.temporary("first");
+        Path second = Folders.temporary("second");
+
+        assertThat(killed).doesNotExist();
+        assertThat(peer).as("the data directory of a peer").exists();
+        assertThat(first).as("a directory in use").exists();
+        Folders.delete(peer);
+        Files.delete(peer.resolve("lock"));
+        Files.delete(peer);
+        for (Path left : new Path[] {first, second}) {
+            Folders.delete(left);
+            assertThat(left).doesNotExist();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.kindling</groupId>
+    <artifactId>kindling</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>kindling-lab</artifactId>
+  <name>Kindling lab</name>
+  <description>Deterministic simulation of whole networks, with faults, invariants and scenarios.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-peer-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-tracker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+  </dependencies>
+</project>

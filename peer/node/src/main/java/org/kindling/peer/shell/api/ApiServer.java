@@ -1,0 +1,90 @@
+package org.kindling.peer.shell.api;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import java.util.concurrent.TimeUnit;
+import org.kindling.http.ApiHttp;
+import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.Gate;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.tracker.gate.HostNames;
+
+/**
+ * The HTTP API of one peer, as documented in {@code openapi.yaml}. Binds loopback by default. Reading requires a known
+ * host name, changes also require the token ({@link Gate}).
+ */
+public final class ApiServer {
+    private static final int IDLE_SECONDS = 60;
+
+    private final HttpServer server;
+    private final Routes routes;
+    private final Runnable release;
+    private final String host;
+
+    private ApiServer(HttpServer server, Routes routes, Runnable release, String host) {
+        this.server = server;
+        this.routes = routes;
+        this.release = release;
+        this.host = host;
+    }
+
+    /** Starts the API of this peer; fails if the port is taken. */
+    public static Future<ApiServer> start(Vertx vertx, PeerAccess peer, ApiOptions options) {
+        return start(vertx, peer, options, ConnectionLimiter.Limits.standard());
+    }
+
+    static Future<ApiServer> start(Vertx vertx, PeerAccess peer, ApiOptions options, ConnectionLimiter.Limits limits) {
+        Promise<ApiServer> started = Promise.promise();
+        Context loop = vertx.getOrCreateContext();
+        ConnectionLimiter connections =
+                new ConnectionLimiter(limits, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        Routes routes = new Routes(vertx, loop, peer, options, connections);
+        long sweep = vertx.setPeriodic(limits.sweepMillis(), timer -> loop.runOnContext(now -> connections.sweep()));
+        Runnable release = () -> {
+            vertx.cancelTimer(sweep);
+            routes.close();
+        };
+        loop.runOnContext(here -> vertx.createHttpServer(http(options))
+                .connectionHandler(connections::opened)
+                .invalidRequestHandler(ApiHttp::refuseInvalid)
+                .requestHandler(request -> {
+                    connections.heard(request.connection());
+                    routes.router().handle(request);
+                })
+                .listen()
+                .map(server ->
+                        new ApiServer(server, routes, release, options.names().reachable()))
+                .onFailure(failed -> release.run())
+                .onComplete(started));
+        return started.future();
+    }
+
+    private static HttpServerOptions http(ApiOptions options) {
+        return ApiHttp.options().setHost(options.host()).setPort(options.port()).setIdleTimeout(IDLE_SECONDS);
+    }
+
+    public int port() {
+        return server.actualPort();
+    }
+
+    /**
+     * The URL for clients on this machine: {@code http://host:port}, with a loopback address if the server binds all.
+     */
+    public String url() {
+        return "http://" + HostNames.bracketed(host) + ":" + port();
+    }
+
+    /** Closes all connections and ends the subscription to the peer's facts. */
+    public Future<Void> close() {
+        release.run();
+        return server.close();
+    }
+
+    Routes routes() {
+        return routes;
+    }
+}

@@ -1,0 +1,98 @@
+package org.kindling.peer.shell.api.request;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import org.kindling.http.Problem;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.Slug;
+
+/**
+ * The errors that the API itself decides on: for each its code and the names of its values, for programs, and its text,
+ * for people. A refused transaction has the code of its {@link Fault}, and is here only if it has values.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // the functions have no state, and the lists cannot change
+public enum ApiError {
+    INVALID_PARAMETER(Problem::badRequest, "%2$s", "parameter"),
+    INVALID_BODY(Problem::badRequest, "%s"),
+
+    UNKNOWN_PATH(Problem::notFound, "see /openapi.yaml for all paths"),
+    UNKNOWN_BLOCK(Problem::notFound, "there is no block %s here; the newest is at /v1/head"),
+    UNKNOWN_TRANSACTION(Problem::notFound, "transaction %s is neither pending nor in a known block"),
+    UNKNOWN_INSTRUCTION(
+            Problem::notFound, "unknown instruction '%s'; use mine, stop-mining, or befriend and unfriend with %s"),
+    NO_VALIDATORS(Problem::notFound, "there are no validators in this network, so nothing can be staked"),
+    NO_CERTIFICATE(
+            Problem::notFound,
+            "this peer has no proof of a final block yet; in a network with validators there is one after a few slots"),
+
+    PRIVATE_NETWORK(
+            detail -> new Problem(409, "private-network", "The network is private", detail),
+            "the rules of this network are secret; an administrator invites new members: kindling invite create"),
+
+    BANNED(
+            detail -> new Problem(409, Fault.BANNED.slug(), "The operator has banned this host", detail),
+            "%1$s is banned until %2$s; lift the ban first: kindling peers unban %1$s",
+            "whom",
+            "until"),
+
+    CONFLICTING_TRANSACTION(
+            detail -> new Problem(422, Fault.CONFLICTING_TRANSACTION.slug(), "Refused", detail),
+            Fault.CONFLICTING_TRANSACTION.text()
+                    + ": %s, with a fee of %s and expiry at height %s; a replacement pays a"
+                    + " tenth more, or expires earlier if neither pays a fee",
+            "rival",
+            "rivalFee",
+            "rivalExpiry"),
+    NONCE_GAP(
+            detail -> new Problem(422, Fault.NONCE_GAP.slug(), "Refused", detail),
+            Fault.NONCE_GAP.text() + "; send the transaction with nonce %s first",
+            "missingNonce"),
+    BUSY(Problem::unavailable, "%s"),
+    STOPPED(Problem::unavailable, "%s"),
+    STORAGE_FAILED(Problem::unavailable, "%s"),
+    SYNCING(Problem::unavailable, "catching up: at height %s of %s", "height", "target"),
+    ISOLATED(
+            Problem::unavailable,
+            "no links to any of %s known peers; /v1/discovery shows what is being tried",
+            "known"),
+    PAUSED(Problem::unavailable, "%2$s", "until"),
+    INDEXING(
+            Problem::unavailable,
+            "the index of transactions and account histories is incomplete: at height %s of %s; nothing is lost, try again later",
+            "height",
+            "target"),
+    BLOCK_DAMAGED(
+            Problem::unavailable,
+            "the answer needs block %s, which is damaged on this peer's disk and is fetched from other peers; try again later, or ask another peer",
+            "height"),
+    UNDECIDED(Problem::unavailable, "no verdict yet; it may still be accepted: look at /v1/txs/%s"),
+    TOO_MANY_READERS(Problem::unavailable, "%s clients read the event stream already; close one");
+
+    private final Function<String, Problem> kind;
+    private final String text;
+    private final List<String> names;
+
+    /** @param names of the first values; the others are in the text only */
+    ApiError(Function<String, Problem> kind, String text, String... names) {
+        this.kind = kind;
+        this.text = text;
+        this.names = List.of(names);
+    }
+
+    public Problem problem(Object... values) {
+        Map<String, Object> named = new LinkedHashMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            named.put(names.get(i), values[i]);
+        }
+        String code = Slug.of(this);
+        return kind.apply(String.format(Locale.ROOT, text, values)).because(code, named);
+    }
+
+    /** The problem as an exception, which ends the handling of a request. */
+    public RequestRejected rejection(Object... values) {
+        return new RequestRejected(problem(values));
+    }
+}

@@ -1,0 +1,77 @@
+package org.kindling.peer.shell.api.request;
+
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.kindling.http.Problem;
+import org.kindling.peer.shell.PeerBusy;
+import org.kindling.peer.shell.PeerStopped;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the result of a query to the peer, or its failure, into an HTTP response. */
+public final class ApiReply {
+    private static final Logger LOG = LoggerFactory.getLogger(ApiReply.class);
+    private static final long TIMEOUT_SECONDS = 5;
+
+    private ApiReply() {}
+
+    /**
+     * Responds with the result, or with 503 if there is none in time.
+     *
+     * @param shape converts the result to JSON, outside the peer's own thread
+     */
+    public static <T> void with(RoutingContext context, Future<T> result, Function<T, JsonObject> shape) {
+        result.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .map(shape)
+                .onSuccess(body -> json(context, 200, body))
+                .onFailure(error -> failure(context, error));
+    }
+
+    public static void json(RoutingContext context, int status, JsonObject body) {
+        end(context, status, "application/json", body.toString());
+    }
+
+    public static void end(RoutingContext context, int status, String type, String body) {
+        HttpServerResponse response = context.response();
+        if (!response.headWritten() && !response.closed()) {
+            response.setStatusCode(status).putHeader("Content-Type", type).end(body);
+        }
+    }
+
+    /** Responds with a problem. Only bugs are logged, not errors of the client or a peer that is busy or stopped. */
+    public static void failure(RoutingContext context, @Nullable Throwable error) {
+        problem(context, error).answer(context);
+    }
+
+    /** The problem that a failure means. Bugs are logged. */
+    public static Problem problem(RoutingContext context, @Nullable Throwable error) {
+        if (error instanceof RequestRejected requestRejected) {
+            return requestRejected.problem();
+        }
+        if (error instanceof TimeoutException) {
+            return ApiError.BUSY.problem("the peer is too busy to answer; try again");
+        }
+        if (error instanceof PeerBusy) {
+            return ApiError.BUSY.problem(String.valueOf(error.getMessage()));
+        }
+        if (error instanceof PeerStopped) {
+            return ApiError.STOPPED.problem(String.valueOf(error.getMessage()));
+        }
+        if (error instanceof HttpClosedException || context.response().closed()) {
+            return Problem.badRequest("the client closed the connection before the end of its request");
+        }
+        LOG.error(
+                "cannot respond to {} {}",
+                context.request().method(),
+                Problem.printable(context.request().path()),
+                error);
+        return new Problem(500, "internal", "Internal error", "this is a bug; the peer's log has the details");
+    }
+}

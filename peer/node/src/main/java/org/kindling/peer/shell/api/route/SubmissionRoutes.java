@@ -1,0 +1,222 @@
+package org.kindling.peer.shell.api.route;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.kindling.http.Problem;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.json.TransactionLookup;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.diagnosis.NoMember;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.LedgerReader;
+import org.kindling.protocol.ledger.Transaction;
+
+/** Handler of submitted transactions, one or many in a request. */
+public final class SubmissionRoutes {
+    /** Transactions in one request. */
+    public static final int TRANSACTIONS_MAX = 1_000;
+
+    private static final String FORM = "{\"transaction\": \"...\"} with the canonical bytes in Base64";
+    /** Allows for a slow disk. */
+    private static final long SETTLING_SECONDS = 8;
+
+    /**
+     * Faults of a transaction that may already be in a block: its own inclusion used the nonce, or it has expired
+     * since.
+     */
+    private static final Set<Fault> AFTER_INCLUSION = EnumSet.of(Fault.NONCE_USED, Fault.TRANSACTION_EXPIRED);
+
+    private final PeerAccess peer;
+    private final TransactionLookup lookup;
+
+    public SubmissionRoutes(PeerAccess peer) {
+        this.peer = peer;
+        this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
+    }
+
+    /** What becomes of one transaction. */
+    private sealed interface Answer {
+        record Taken(int status, String id, String level) implements Answer {}
+
+        record Refused(Problem problem) implements Answer {}
+    }
+
+    /**
+     * Responds once the transactions are on disk here and being sent (LOGGED), never before: with 202 to a single one,
+     * with an array of answers to an array.
+     */
+    public void submit(RoutingContext context) {
+        Object body = Parameters.json(context);
+        if (body instanceof JsonArray items) {
+            submitAll(context, items);
+            return;
+        }
+        submit(context, body).onSuccess(answer -> {
+            if (answer instanceof Answer.Taken taken) {
+                ApiReply.json(context, taken.status(), json(taken));
+            } else if (answer instanceof Answer.Refused refused) {
+                refused.problem().answer(context);
+            }
+        });
+    }
+
+    private void submitAll(RoutingContext context, JsonArray items) {
+        if (items.isEmpty() || items.size() > TRANSACTIONS_MAX) {
+            throw Parameters.badBody(
+                    "an array has from 1 to " + TRANSACTIONS_MAX + " elements: send [" + FORM + ", ...]");
+        }
+        List<Future<Answer>> answers = new ArrayList<>(items.size());
+        for (int i = 0; i < items.size(); i++) {
+            answers.add(submit(context, items.getValue(i)));
+        }
+        Future.join(answers).onComplete(all -> {
+            JsonArray response = new JsonArray();
+            answers.forEach(answer -> response.add(item(answer.result())));
+            ApiReply.end(context, 200, "application/json", response.encode());
+        });
+    }
+
+    private static JsonObject item(Answer answer) {
+        if (answer instanceof Answer.Taken taken) {
+            return json(taken).put("status", taken.status());
+        }
+        return ((Answer.Refused) answer).problem().json();
+    }
+
+    private static JsonObject json(Answer.Taken taken) {
+        return new JsonObject().put("id", taken.id()).put("level", taken.level());
+    }
+
+    /** Never fails. */
+    private Future<Answer> submit(RoutingContext context, @Nullable Object item) {
+        Transaction transaction;
+        try {
+            transaction = transaction(item);
+        } catch (RequestRejected rejected) {
+            return Future.succeededFuture(new Answer.Refused(rejected.problem()));
+        }
+        return peer.submit(transaction)
+                .compose(verdict -> unlessInABlock(transaction, verdict))
+                .timeout(SETTLING_SECONDS, TimeUnit.SECONDS)
+                .compose(verdict -> explained(transaction, verdict))
+                .otherwise(error -> new Answer.Refused(
+                        error instanceof TimeoutException
+                                ? ApiError.UNDECIDED.problem(transaction.id().hex())
+                                : ApiReply.problem(context, error)));
+    }
+
+    /** Rationale: a user who is told that a payment is invalid, when it was in fact made, pays a second time. */
+    private Future<Verdict> unlessInABlock(Transaction transaction, Verdict verdict) {
+        if (verdict.refusal().filter(AFTER_INCLUSION::contains).isEmpty()) {
+            return Future.succeededFuture(verdict);
+        }
+        return lookup.of(transaction.id())
+                .map(found -> found.filter(where -> !(where instanceof TransactionLookup.Status.Dropped))
+                        .<Verdict>map(where -> Verdict.ALREADY_KNOWN)
+                        .orElse(verdict));
+    }
+
+    /** Names the waiting transaction, the missing nonce or the removal that a refusal is due to. */
+    private Future<Answer> explained(Transaction transaction, Verdict verdict) {
+        Optional<Fault> fault = verdict.refusal();
+        if (fault.equals(Optional.of(Fault.CONFLICTING_TRANSACTION))) {
+            return peer.ask(view -> new Answer.Refused(conflict(transaction, view)));
+        }
+        if (fault.equals(Optional.of(Fault.NONCE_GAP))) {
+            return peer.ask(
+                    view -> new Answer.Refused(ApiError.NONCE_GAP.problem(view.nextNonce(transaction.sender()))));
+        }
+        if (fault.equals(Optional.of(Fault.NOT_A_MEMBER))
+                && peer.spec().membership().isPrivate()) {
+            return peer.ask(view -> NoMember.of(view)
+                    .<Answer>map(why ->
+                            new Answer.Refused(new Problem(422, Fault.NOT_A_MEMBER.slug(), "Refused", why.text())))
+                    .orElseGet(() -> answer(transaction, verdict)));
+        }
+        return Future.succeededFuture(answer(transaction, verdict));
+    }
+
+    private static Problem conflict(Transaction transaction, PeerView view) {
+        return view.waitingOf(transaction.sender()).stream()
+                .filter(rival -> rival.body().nonce() == transaction.body().nonce())
+                .findFirst()
+                .map(rival -> ApiError.CONFLICTING_TRANSACTION.problem(
+                        rival.id().hex(),
+                        rival.body().fee().units(),
+                        rival.body().expiry().value()))
+                .orElseGet(() -> Problem.refused(Fault.CONFLICTING_TRANSACTION));
+    }
+
+    private static Transaction transaction(@Nullable Object item) {
+        if (!(item instanceof JsonObject object && object.getValue("transaction") instanceof String base64)) {
+            throw Parameters.badBody("send " + FORM);
+        }
+        try {
+            return LedgerReader.transaction(Base64.getDecoder().decode(base64));
+        } catch (MalformedException e) {
+            String detail = String.valueOf(e.getMessage());
+            throw new RequestRejected(new Problem(422, e.fault().slug(), "This is not a transaction", detail));
+        } catch (IllegalArgumentException e) {
+            throw Parameters.badBody("the transaction is not Base64: send " + FORM);
+        }
+    }
+
+    private static Answer answer(Transaction transaction, Verdict verdict) {
+        return verdict.fold(new Verdict.Cases<Answer>() {
+            @Override
+            public Answer accepted(Verdict.Accepted accepted) {
+                return new Answer.Taken(202, transaction.id().hex(), "logged");
+            }
+
+            @Override
+            public Answer alreadyKnown(Verdict.AlreadyKnown known) {
+                return new Answer.Taken(200, transaction.id().hex(), "known");
+            }
+
+            @Override
+            public Answer waiting(Verdict.Waiting waiting) {
+                return new Answer.Refused(ApiError.STORAGE_FAILED.problem(waiting.reason()));
+            }
+
+            @Override
+            public Answer rejected(Verdict.Rejected rejected) {
+                return new Answer.Refused(refused(rejected.fault()));
+            }
+        });
+    }
+
+    /** Too many submissions at once are no fault of the transaction. */
+    private static Problem refused(Fault fault) {
+        String withRemedy = fault.text() + "; " + fault.remedy();
+        return switch (fault) {
+            case TOO_FAST ->
+                new Problem(
+                        503,
+                        fault.slug(),
+                        "The peer is busy",
+                        "the network is at its limit; send it again in a second, or with a higher fee than all others");
+            case TOO_MANY_UNSETTLED -> new Problem(503, fault.slug(), "The peer is busy", withRemedy);
+            case REPLACED_TOO_OFTEN, DECISION_WAITS, DECISION_CONTRADICTED ->
+                new Problem(422, fault.slug(), "Refused", withRemedy);
+            default -> Problem.refused(fault);
+        };
+    }
+}

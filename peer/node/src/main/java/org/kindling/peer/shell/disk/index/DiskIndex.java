@@ -1,0 +1,553 @@
+package org.kindling.peer.shell.disk.index;
+
+import java.io.IOError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.kindling.files.PrivateFiles;
+import org.kindling.peer.boundary.FrozenChain;
+import org.kindling.peer.core.chain.state.VoteRewards;
+import org.kindling.peer.shell.disk.ChainPosition;
+import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.HistoryFilter;
+import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.peer.shell.disk.HistoryPage;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.IndexProgress;
+import org.kindling.peer.shell.disk.Location;
+import org.kindling.peer.shell.disk.blocks.BlockLog;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * The {@link Index} in files beside the block log.
+ *
+ * <p>Its files are never trusted: every answer is checked against the block log. If they look wrong in any path (no
+ * clean mark, another checksum, an exception while in use, an answer that the block log contradicts), they are deleted
+ * and the chain is indexed again from its beginning. Until that is done, answers may be incomplete, but never wrong.
+ *
+ * <p>After repeated failures, such as on a full disk, the next attempt waits, each time twice as long.
+ *
+ * <p>Only an existing block contradicts an answer; a block missing through damage does not.
+ *
+ * <p>Thread-safe; calls run one at a time.
+ */
+public final class DiskIndex extends Index {
+    /** This many rebuilds start at once; after more there must be another cause, such as a full disk. */
+    private static final int QUICK_REBUILDS_MAX = 2;
+
+    private static final Duration PAUSE_MIN = Duration.ofSeconds(5);
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
+
+    /** Without a failure for this long, earlier ones no longer count. */
+    private static final Duration FAILURE_MEMORY = Duration.ofHours(1);
+
+    /** Each costs reading a block: up to two seconds in all if the blocks are full. */
+    private static final int SKIPPED_LINES_MAX = 200;
+
+    private final Path folder;
+    private final BlockLog blocks;
+    private final Amount reward;
+    private final VoteRewards votes;
+    private final CleanShutdownMark mark;
+    private final IndexPath path;
+    private final Consumer<DiskReport> reports;
+    private final InstantSource clock;
+    private final Executor readers;
+    private CleanShutdownMark.Reach reach = CleanShutdownMark.Reach.NOTHING;
+    private @Nullable IndexTables tables;
+    private Optional<Block> latestRead = Optional.empty();
+    private Optional<Height> unreadable = Optional.empty();
+
+    /** Height up to which frozen blocks are on the followed chain, as far as it is known. */
+    private long frozenMax = Long.MAX_VALUE;
+
+    private int rebuilds;
+    private Instant lastRebuild = Instant.EPOCH;
+    private Duration pause = Duration.ZERO;
+    private boolean isClosed;
+    private volatile IndexProgress progress = IndexProgress.following(Height.GENESIS);
+
+    /**
+     * What an index needs of the process.
+     *
+     * @param readers reads blocks ahead while the index catches up
+     */
+    public record Environment(InstantSource clock, Executor readers) {}
+
+    public DiskIndex(
+            Path folder, BlockLog blocks, NetworkSpec spec, Consumer<DiskReport> reports, Environment environment)
+            throws IOException {
+        PrivateFiles.createFolder(folder);
+        this.folder = folder;
+        this.blocks = blocks;
+        this.reward = spec.blockReward();
+        this.votes = new VoteRewards(spec);
+        this.reports = reports;
+        this.clock = environment.clock();
+        this.readers = environment.readers();
+        this.path = new IndexPath(blocks::entry);
+        Path markPath = folder.resolveSibling(folder.getFileName() + ".clean");
+        this.mark = new CleanShutdownMark(markPath, IndexTables.files(folder), reports);
+        boolean wasMarked = mark.exists();
+        Optional<CleanShutdownMark.Reach> clean = mark.take();
+        if (clean.isPresent()) {
+            resume(clean.get());
+        } else if (mark.isOfOtherVersion()) {
+            rebuild(DiskReport.Kind.MADE_AGAIN, "another release wrote it in a different format");
+        } else if (IndexTables.files(folder).stream().anyMatch(Files::exists)) {
+            DiskReport.Kind kind = wasMarked ? DiskReport.Kind.REBUILT : DiskReport.Kind.MADE_AGAIN;
+            rebuild(kind, wasMarked ? "its files have changed since it was closed" : "the previous run ended suddenly");
+        }
+    }
+
+    private void resume(CleanShutdownMark.Reach marked) {
+        boolean fits = ask(opened -> opened.blockAt(marked.height())
+                                .filter(marked.block()::equals)
+                                .isPresent()
+                        || marked.height() == 0)
+                .orElse(false);
+        if (fits) {
+            reach = marked;
+            progress = IndexProgress.following(height());
+        } else {
+            rebuild("it does not end with the expected block");
+        }
+    }
+
+    @Override
+    public synchronized Height height() {
+        return new Height(reach.height());
+    }
+
+    @Override
+    public synchronized Optional<Hash> lastBlock() {
+        return reach.height() == 0 ? Optional.empty() : Optional.of(reach.block());
+    }
+
+    @Override
+    public IndexProgress progress() {
+        return progress;
+    }
+
+    @Override
+    public synchronized boolean follow(Hash tip, int max) {
+        boolean isThere = reach.block().equals(tip)
+                || ask(opened -> move(opened, tip, max)).orElse(false);
+        progress = isThere ? IndexProgress.following(height()) : progress.at(height());
+        return isThere;
+    }
+
+    private boolean move(IndexTables opened, Hash tip, int max) {
+        if (reach.height() < blocks.frozen().height()) {
+            blocks.frozenHeightBelow(tip).ifPresent(height -> frozenMax = height);
+        }
+        int left = max - addFrozen(opened, max);
+        if (left == 0 || isBelowFrozenEnd() || !path.isFound(tip, reach.height(), opened::blockAt)) {
+            return false;
+        }
+        if (reach.height() > path.fork()) {
+            long end = Math.max(path.fork(), reach.height() - left);
+            left -= Math.toIntExact(reach.height() - end);
+            removeAbove(opened, end);
+        }
+        addOnPath(opened, left);
+        return reach.block().equals(tip);
+    }
+
+    /** @return the number of added blocks */
+    private int addFrozen(IndexTables opened, int max) {
+        int added = 0;
+        try (ReadAhead<Long> reader = new ReadAhead<>(blocks::frozenBlockToIndex, readers)) {
+            for (; added < max && isBelowFrozenEnd(); added++) {
+                long height = reach.height() + 1;
+                boolean isLast = added + 1 == max || height == blocks.frozen().height();
+                Optional<Block> block = reader.read(height, isLast ? Optional.empty() : Optional.of(height + 1));
+                if (block.isEmpty()) {
+                    break;
+                }
+                path.forget();
+                addBlock(opened, block.get());
+            }
+        }
+        return added;
+    }
+
+    private void addOnPath(IndexTables opened, int max) {
+        try (ReadAhead<Hash> reader = new ReadAhead<>(blocks::writtenBlock, readers)) {
+            for (int left = max; left > 0 && path.next().isPresent(); left--) {
+                Optional<Block> block = reader.read(path.next().get(), left == 1 ? Optional.empty() : path.afterNext());
+                if (block.isEmpty()) {
+                    path.forget();
+                    return;
+                }
+                addBlock(opened, block.get());
+                path.advance();
+            }
+        }
+    }
+
+    /** Whether the next block to add is frozen, so that no search for the path to it is needed. */
+    private boolean isBelowFrozenEnd() {
+        FrozenChain frozen = blocks.frozen();
+        return reach.height() < Math.min(frozen.height(), frozenMax)
+                && (reach.height() == 0
+                        || frozen.id(reach.height())
+                                .filter(reach.block()::equals)
+                                .isPresent());
+    }
+
+    private void addBlock(IndexTables opened, Block block) {
+        int index = 0;
+        for (Transaction transaction : block.transactions()) {
+            ChainPosition position = new ChainPosition(block.height(), index++);
+            opened.addPlace(transaction.id(), position);
+            Optional<PaymentReference> reference = PaymentReference.in(transaction);
+            if (reference.isPresent()) {
+                opened.addReference(reference.get().payment(), transaction.sender(), position);
+            }
+        }
+        HistoryLines.forEachPosition(block, reward, votes.of(block), opened::addLine);
+        opened.putBlock(block.height().value(), block.id());
+        reach = new CleanShutdownMark.Reach(block.height().value(), block.id());
+    }
+
+    private void removeAbove(IndexTables opened, long height) {
+        opened.removePositions(height + 1);
+        while (reach.height() > height) {
+            Optional<Block> block = blocks.block(reach.block(), reach.height());
+            if (block.isEmpty()) {
+                removeForgotten(opened);
+                return;
+            }
+            removeReferences(opened, block.get());
+            removeLast(opened);
+        }
+    }
+
+    /** Removes all blocks down to the fork without reading them: the pages of another branch have replaced them. */
+    private void removeForgotten(IndexTables opened) {
+        opened.removePositions(path.fork() + 1);
+        opened.removeReferences(path.fork() + 1);
+        while (reach.height() > path.fork()) {
+            removeLast(opened);
+        }
+    }
+
+    private static void removeReferences(IndexTables opened, Block block) {
+        int index = 0;
+        for (Transaction transaction : block.transactions()) {
+            ChainPosition position = new ChainPosition(block.height(), index++);
+            PaymentReference.in(transaction)
+                    .ifPresent(found -> opened.removeReference(found.payment(), transaction.sender(), position));
+        }
+    }
+
+    private void removeLast(IndexTables opened) {
+        opened.removeBlock(reach.height());
+        long below = reach.height() - 1;
+        reach = below == 0
+                ? CleanShutdownMark.Reach.NOTHING
+                : new CleanShutdownMark.Reach(below, opened.blockAt(below).orElseThrow());
+    }
+
+    @Override
+    public synchronized Optional<Location> transaction(Hash id) {
+        for (ChainPosition position : ask(opened -> opened.places(id)).orElse(List.of())) {
+            Optional<Block> block = blockAt(position.height());
+            if (block.isPresent()) {
+                Optional<Transaction> found = block.get().transactions().stream()
+                        .skip(position.index())
+                        .findFirst();
+                if (found.filter(transaction -> transaction.id().equals(id)).isPresent()) {
+                    return Optional.of(new Location(position, block.get().id(), found.get()));
+                }
+                if (found.filter(other -> IndexTables.key(other.id()) == IndexTables.key(id))
+                        .isEmpty()) {
+                    rebuild("it contained a wrong position of a transaction");
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public synchronized Optional<String> reference(Hash payment, Address sender) {
+        Optional<ChainPosition> place =
+                ask(opened -> opened.reference(payment, sender)).flatMap(Function.identity());
+        Optional<Block> block = place.flatMap(position -> blockAt(position.height()));
+        if (block.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<PaymentReference> found = block.get().transactions().stream()
+                .skip(place.get().index())
+                .findFirst()
+                .filter(transaction -> transaction.sender().equals(sender))
+                .flatMap(PaymentReference::in)
+                .filter(reference -> reference.payment().equals(payment));
+        if (found.isEmpty()) {
+            rebuild("it contained a wrong position of a reference");
+        }
+        return found.map(PaymentReference::text);
+    }
+
+    private HistoryLine withReference(HistoryLine line) {
+        return line.transaction()
+                .filter(transaction -> transaction.body().payload() instanceof Payload.Transfer)
+                .flatMap(payment -> reference(payment.id(), payment.sender()))
+                .map(line::withReference)
+                .orElse(line);
+    }
+
+    @Override
+    public synchronized List<HistoryLine> history(Address address, int max, ChainPosition before) {
+        return page(address, HistoryFilter.ALL, max, before, false).lines();
+    }
+
+    @Override
+    public synchronized HistoryPage page(
+            Address address, HistoryFilter filter, int count, ChainPosition before, boolean endsWithBlock) {
+        List<HistoryLine> selected = new ArrayList<>();
+        Map<Height, Optional<List<HistoryLine>>> read = new HashMap<>();
+        ChainPosition last = startBelow(before, filter.until());
+        unreadable = Optional.empty(); // the search needs no particular block
+        int skipped = 0;
+        List<ChainPosition> named;
+        do {
+            ChainPosition start = last;
+            named = ask(opened -> opened.linesBefore(address, start, count + 1)).orElse(List.of());
+            for (ChainPosition position : named) {
+                boolean isFull = selected.size() >= count || skipped >= SKIPPED_LINES_MAX;
+                if (isFull && !(endsWithBlock && position.height().equals(last.height()))) {
+                    return new HistoryPage(height(), selected, Optional.of(last));
+                }
+                Optional<List<HistoryLine>> block =
+                        read.computeIfAbsent(position.height(), height -> linesAt(height, address));
+                Optional<HistoryLine> line = block.flatMap(lines -> lines.stream()
+                        .filter(found -> found.position().equals(position))
+                        .findFirst());
+                if (line.isEmpty() && block.isPresent() && !isLineOfSameKey(position, address)) {
+                    rebuild("it contained a wrong line of an address's history");
+                    return new HistoryPage(height(), List.of(), Optional.empty());
+                }
+                if (line.isPresent() && line.get().time().isBefore(filter.since())) {
+                    return new HistoryPage(height(), selected, Optional.empty());
+                }
+                if (line.filter(filter::selects).isPresent()) {
+                    selected.add(withReference(line.get()));
+                } else {
+                    skipped++;
+                }
+                last = position;
+            }
+        } while (named.size() > count);
+        return new HistoryPage(height(), selected, Optional.empty());
+    }
+
+    /**
+     * The given position, or a lower one if all blocks in between are later than this time.
+     *
+     * <p>Block times increase with the height, so a binary search finds it. If it meets a damaged block, the filter
+     * skips the lines one by one instead.
+     */
+    private ChainPosition startBelow(ChainPosition before, Instant until) {
+        if (until.equals(Instant.MAX)) {
+            return before;
+        }
+        long low = 1;
+        long high = Math.min(before.height().value(), reach.height()) + 1;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            Optional<Block> block = blockAt(Height.of(middle));
+            if (block.isEmpty()) {
+                return before;
+            }
+            if (Instant.ofEpochMilli(block.get().header().timeMillis()).isAfter(until)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        ChainPosition firstLater = new ChainPosition(Height.of(low), 0);
+        return firstLater.compareTo(before) < 0 ? firstLater : before;
+    }
+
+    @Override
+    public synchronized Optional<Height> takeUnreadable() {
+        Optional<Height> found = unreadable;
+        unreadable = Optional.empty();
+        return found;
+    }
+
+    /** Keeps the latest block. Rationale: a payment and its reference are usually in the same one. */
+    private Optional<Block> blockAt(Height height) {
+        Optional<Hash> id = ask(opened -> opened.blockAt(height.value())).flatMap(Function.identity());
+        if (!id.equals(latestRead.map(Block::id))) {
+            latestRead = id.flatMap(blocks::block);
+        }
+        if (id.isPresent() && latestRead.isEmpty()) {
+            unreadable = Optional.of(height);
+        }
+        return latestRead;
+    }
+
+    /** The lines of an address in one block; empty if the block cannot be read. */
+    private Optional<List<HistoryLine>> linesAt(Height height, Address address) {
+        return blockAt(height)
+                .map(block -> lines(block).stream()
+                        .filter(line -> line.address().equals(address))
+                        .map(HistoryLines.Line::entry)
+                        .toList());
+    }
+
+    /** Whether the position is in the index for the line of another address with the same key. */
+    private boolean isLineOfSameKey(ChainPosition position, Address address) {
+        return blockAt(position.height()).stream()
+                .flatMap(block -> lines(block).stream())
+                .filter(line -> line.entry().position().equals(position))
+                .anyMatch(line -> IndexTables.key(line.address()) == IndexTables.key(address));
+    }
+
+    private <T> Optional<T> ask(Function<IndexTables, T> question) {
+        if (isClosed || isPausing()) {
+            return Optional.empty();
+        }
+        try {
+            IndexTables opened = tables == null ? open() : tables;
+            tables = opened;
+            return Optional.of(question.apply(opened));
+        } catch (RuntimeException | AssertionError | IOError e) {
+            rebuild("it failed: " + firstCause(e));
+            return Optional.empty();
+        }
+    }
+
+    /** MapDB wraps the error of the operating system, such as "No space left on device". */
+    private static Throwable firstCause(Throwable failure) {
+        Throwable first = failure;
+        while (first.getCause() != null) {
+            first = first.getCause();
+        }
+        return first;
+    }
+
+    private IndexTables open() {
+        try {
+            PrivateFiles.createFolder(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return IndexTables.open(folder);
+    }
+
+    /** A wait longer than the pause means that the clock was set back, and ends it. */
+    private boolean isPausing() {
+        Duration left = Duration.between(clock.instant(), lastRebuild.plus(pause));
+        return left.compareTo(Duration.ZERO) > 0 && left.compareTo(pause) <= 0;
+    }
+
+    private void rebuild(String why) {
+        rebuild(DiskReport.Kind.REBUILT, why);
+    }
+
+    private void rebuild(DiskReport.Kind kind, String why) {
+        Instant now = clock.instant();
+        rebuilds = lastRebuild.plus(FAILURE_MEMORY).isBefore(now) ? 1 : rebuilds + 1;
+        lastRebuild = now;
+        closeTables(IndexTables::abandon);
+        reach = CleanShutdownMark.Reach.NOTHING;
+        path.forget();
+        String cause = why;
+        boolean isDeleted = true;
+        try {
+            IndexTables.delete(folder);
+        } catch (IOException e) {
+            isDeleted = false;
+            cause = why + ", and its files cannot be deleted: " + e;
+        }
+        if (isDeleted && rebuilds <= QUICK_REBUILDS_MAX) {
+            pause = Duration.ZERO;
+            progress = IndexProgress.rebuilding(cause);
+            reports.accept(new DiskReport(kind, folder, cause + "; it is rebuilt from the block log"));
+        } else {
+            pause = pauseAfter(rebuilds);
+            progress = IndexProgress.failed(cause, now.plus(pause));
+            reports.accept(new DiskReport(
+                    DiskReport.Kind.REBUILT, folder, cause + "; it is rebuilt from the block log after a pause"));
+        }
+    }
+
+    private static Duration pauseAfter(int rebuilds) {
+        Duration pause = PAUSE_MIN;
+        for (int i = QUICK_REBUILDS_MAX + 1; i < rebuilds && pause.compareTo(PAUSE_MAX) < 0; i++) {
+            pause = pause.multipliedBy(2);
+        }
+        return pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX;
+    }
+
+    /** @return whether the files were closed without an error */
+    private boolean closeTables(Consumer<IndexTables> closing) {
+        IndexTables opened = tables;
+        tables = null;
+        if (opened == null) {
+            return false;
+        }
+        try {
+            closing.accept(opened);
+            return true;
+        } catch (RuntimeException | AssertionError | IOError e) {
+            reports.accept(new DiskReport(DiskReport.Kind.WRITE_FAILED, folder, "the index could not be closed: " + e));
+            return false;
+        }
+    }
+
+    /** Closes the files without marking them as clean: the next start rebuilds them. */
+    public synchronized void abandon() {
+        closeTables(IndexTables::abandon);
+        isClosed = true;
+    }
+
+    /**
+     * Closes the files and marks them as clean; if the mark cannot be written, that is reported, and the next start
+     * rebuilds them.
+     */
+    @Override
+    public synchronized void close() {
+        if (closeTables(IndexTables::close) && !isClosed) {
+            try {
+                mark.set(reach);
+            } catch (IOException e) {
+                reports.accept(new DiskReport(
+                        DiskReport.Kind.WRITE_FAILED,
+                        folder,
+                        "the index could not be marked as clean, so the next start rebuilds it: " + e.getMessage()));
+            }
+        }
+        isClosed = true;
+    }
+
+    private List<HistoryLines.Line> lines(Block block) {
+        return HistoryLines.of(block, reward, votes.of(block));
+    }
+}

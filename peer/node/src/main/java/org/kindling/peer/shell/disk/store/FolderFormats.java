@@ -1,0 +1,81 @@
+package org.kindling.peer.shell.disk.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.files.NewerFormat;
+import org.kindling.peer.shell.disk.log.ChannelFile;
+import org.kindling.peer.shell.disk.log.FrameScan;
+import org.kindling.peer.shell.disk.log.LogFile;
+import org.kindling.peer.shell.disk.log.LogHeader;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.LedgerReader;
+
+/**
+ * Finds files that a later version wrote, before this version changes anything in a data directory.
+ *
+ * <p>Rationale: otherwise they would be taken for damaged, and replaced. Files that can be built again from the block
+ * log are not checked.
+ */
+final class FolderFormats {
+    private FolderFormats() {}
+
+    /** @throws NewerFormat if there is such a file */
+    static void requireKnown(Path folder) throws IOException {
+        new NodeKeyFile(folder.resolve(FolderInventory.KEY)).requireKnown();
+        for (String name : List.of(FolderInventory.SPEC, FolderInventory.ADDRESSES, FolderInventory.DROPPED)) {
+            SmallFile.requireKnown(folder.resolve(name));
+            SmallFile.requireKnown(folder.resolve(name + SmallFile.OLD));
+        }
+        requireKnownSpec(folder.resolve(FolderInventory.SPEC));
+        Optional<byte[]> addresses = SmallFile.content(folder.resolve(FolderInventory.ADDRESSES));
+        if (addresses.isPresent()) {
+            AddressBookFile.requireKnown(folder.resolve(FolderInventory.ADDRESSES), addresses.get());
+        }
+        header(folder.resolve(FolderInventory.BLOCKS));
+        requireKnownEntries(folder.resolve(FolderInventory.OWN));
+    }
+
+    private static void requireKnownSpec(Path file) throws NewerFormat {
+        Optional<byte[]> spec = SmallFile.content(file);
+        try {
+            if (spec.isPresent()) {
+                LedgerReader.networkSpec(spec.get());
+            }
+        } catch (MalformedException e) {
+            throw NewerFormat.entry(file, e);
+        }
+    }
+
+    private static void requireKnownEntries(Path file) throws IOException {
+        Optional<LogHeader> header = header(file);
+        if (header.isEmpty()) {
+            return;
+        }
+        long salt = header.get().salt();
+        try (LogFile log = ChannelFile.open(file)) {
+            new FrameScan<>(log, salt, OwnLogEntry.BYTES_MAX, LogHeader.BYTES, OwnLogEntry::read).run();
+        } catch (MalformedException e) {
+            throw NewerFormat.entry(file, e);
+        }
+    }
+
+    /** The header of a log; empty if there is none, or no intact one. */
+    private static Optional<LogHeader> header(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        byte[] both = new byte[LogHeader.BYTES];
+        try (InputStream in = Files.newInputStream(file)) {
+            in.readNBytes(both, 0, both.length);
+        }
+        Optional<LogHeader> header = LogHeader.read(both, 0).or(() -> LogHeader.read(both, 1));
+        if (header.isPresent()) {
+            header.get().requireKnown(file);
+        }
+        return header;
+    }
+}

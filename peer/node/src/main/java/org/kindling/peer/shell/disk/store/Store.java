@@ -1,0 +1,305 @@
+package org.kindling.peer.shell.disk.store;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.Archive;
+import org.kindling.peer.boundary.DroppedTransaction;
+import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.peer.boundary.LastFinal;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.RecoveredState;
+import org.kindling.peer.boundary.SavedAddressBook;
+import org.kindling.peer.boundary.Snapshot;
+import org.kindling.peer.boundary.StorageFault;
+import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.blocks.BlockLog;
+import org.kindling.peer.shell.disk.blocks.FirstFreezing;
+import org.kindling.peer.shell.disk.index.DiskIndex;
+import org.kindling.peer.shell.disk.log.LogFile;
+import org.kindling.peer.shell.disk.log.WriteFaults;
+import org.kindling.peer.shell.disk.snapshot.LongReplay;
+import org.kindling.peer.shell.disk.snapshot.SnapshotStore;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * The persistent data of one peer: its ledger, and what else it must not forget.
+ *
+ * <p>One thread persists and closes; the {@link #archive()} and the {@link #index()} may be read from any thread.
+ */
+public final class Store implements Closeable {
+    private final NetworkSpec spec;
+    private final BlockLog blocks;
+    private final OwnLog own;
+    private final SmallFile addressBook;
+    private final SmallFile dropped;
+    private final SnapshotStore snapshotStore;
+    private final DiskIndex index;
+    private final SettledTransactions settled = new SettledTransactions();
+    private final Consumer<DiskReport> reports;
+
+    private Store(
+            NetworkSpec spec,
+            BlockLog blocks,
+            OwnLog own,
+            SmallFile addressBook,
+            SnapshotStore snapshotStore,
+            DiskIndex index,
+            Consumer<DiskReport> reports) {
+        this.spec = spec;
+        this.blocks = blocks;
+        this.own = own;
+        this.addressBook = addressBook;
+        this.dropped = new SmallFile(addressBook.path().resolveSibling(FolderInventory.DROPPED), reports);
+        this.snapshotStore = snapshotStore;
+        this.index = index;
+        this.reports = reports;
+    }
+
+    /** Dependencies of a store. */
+    record World(LogFile.Opener opener, Executor background, Consumer<DiskReport> reports) {}
+
+    static Store open(Path folder, NetworkSpec spec, World world) throws IOException {
+        Consumer<DiskReport> reports = world.reports();
+        List<Closeable> opened = new ArrayList<>();
+        try {
+            OwnLog own = OwnLog.open(folder.resolve(FolderInventory.OWN), spec.id(), world.opener(), reports);
+            opened.add(own);
+            Optional<Checkpoint> lastFinal = own.lastFinal().map(LastFinal::checkpoint);
+            BlockLog blocks = BlockLog.open(
+                    folder.resolve(FolderInventory.BLOCKS),
+                    spec.id(),
+                    world.opener(),
+                    reports,
+                    new FirstFreezing(spec, lastFinal, reports));
+            opened.add(blocks);
+            SnapshotStore snapshotStore = new SnapshotStore(
+                    folder.resolve(FolderInventory.SNAPSHOTS), spec.id(), world.background(), reports);
+            DiskIndex index = new DiskIndex(
+                    folder.resolve("index"),
+                    blocks,
+                    spec,
+                    reports,
+                    new DiskIndex.Environment(InstantSource.system(), world.background()));
+            opened.add(index);
+            SmallFile addressBook = new SmallFile(folder.resolve(FolderInventory.ADDRESSES), reports);
+            return new Store(spec, blocks, own, addressBook, snapshotStore, index, reports);
+        } catch (IOException | RuntimeException e) {
+            closeAll(opened, e);
+            throw e;
+        }
+    }
+
+    private static SavedAddressBook savedAddressBook(SmallFile file) {
+        Optional<byte[]> content = file.read();
+        try {
+            return content.isEmpty() ? SavedAddressBook.nothing() : AddressBookFile.decode(content.get());
+        } catch (MalformedException e) {
+            file.reports().accept(new DiskReport(DiskReport.Kind.IGNORED, file.path(), String.valueOf(e.getMessage())));
+            return SavedAddressBook.nothing();
+        }
+    }
+
+    private List<DroppedTransaction> savedDropped() {
+        try {
+            return DroppedFile.decode(dropped.read().orElse(new byte[0]));
+        } catch (MalformedException e) {
+            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, dropped.path(), String.valueOf(e.getMessage())));
+            return List.of();
+        }
+    }
+
+    /** Reads the data of the previous run; must be called before anything is written. */
+    public RecoveredState recoveredState() throws IOException {
+        Optional<Snapshot> snapshot = new LongReplay(spec, blocks, snapshotStore, reports)
+                .run(snapshotStore.newest(blocks.headers(), blocks.frozen()));
+        List<Transaction> transactions = own.transactions();
+        snapshot.ifPresent(newest -> settled.note(newest, transactions));
+        List<DroppedTransaction> droppedBefore = savedDropped();
+        settled.dropped(droppedBefore);
+        return new RecoveredState(
+                blocks.headers(),
+                snapshot,
+                transactions,
+                savedAddressBook(addressBook),
+                own.sequence(),
+                own.lastSigned(),
+                own.lastFinal(),
+                own.takeCertificates(),
+                RecoveredState.Signatures.ON_DISK,
+                droppedBefore);
+    }
+
+    /** All persisted blocks. */
+    public Archive archive() {
+        return blocks;
+    }
+
+    /** Locations of transactions and histories of addresses; call {@link Index#follow} with each new tip. */
+    public Index index() {
+        return index;
+    }
+
+    /**
+     * Writes all entries. Once this returns they survive a power cut, except the address book, whose write may fail on
+     * a full disk, and a snapshot, which is written on another thread; nothing relies on either.
+     *
+     * @throws IOException if none of the entries can be relied upon: the disk is full, or a log has stopped for good
+     */
+    public void persist(List<StoredEntry> entries) throws IOException {
+        persistAll(List.of(entries));
+    }
+
+    /** As {@link #persist} for many lists at once, with one sync of each log for all of them. */
+    public void persistAll(List<List<StoredEntry>> groups) throws IOException {
+        Batch batch = new Batch();
+        for (List<StoredEntry> entries : groups) {
+            entries.forEach(entry -> entry.<Batch>fold(batch));
+        }
+        blocks.append(batch.blocks);
+        for (FrozenPage page : batch.pages) {
+            blocks.freeze(page);
+        }
+        own.append(batch.transactions, batch.sequence, batch.signed, batch.finals);
+        if (batch.dropped != null) {
+            settled.dropped(batch.dropped);
+            dropped.write(DroppedFile.encode(batch.dropped));
+        }
+        if (batch.book != null) {
+            write(batch.book);
+        }
+        if (batch.snapshot != null) {
+            snapshotStore.write(batch.snapshot.snapshot());
+            settled.forget(batch.snapshot, own);
+        }
+        settled.proceed(own);
+    }
+
+    /** Why {@link #persistAll} failed. */
+    public StorageFault faultOf(Exception failure) {
+        return WriteFaults.of(failure, addressBook.path().resolveSibling(""));
+    }
+
+    private void write(SavedAddressBook book) {
+        try {
+            addressBook.write(AddressBookFile.encode(book));
+        } catch (IOException e) {
+            reports.accept(new DiskReport(
+                    DiskReport.Kind.WRITE_FAILED,
+                    addressBook.path(),
+                    "the address book could not be written, so the previous one stays: " + e.getMessage()));
+        }
+    }
+
+    /** Writes the pending snapshot and closes all files. */
+    @Override
+    public void close() throws IOException {
+        snapshotStore.writePending();
+        closeAll(List.of(index, own, blocks));
+    }
+
+    /** Closes the files without writing what is pending or marking anything as cleanly closed. */
+    public void abandon() throws IOException {
+        snapshotStore.dropPending();
+        closeAll(List.of(index::abandon, own, blocks));
+    }
+
+    private static void closeAll(List<Closeable> files) throws IOException {
+        IOException failures = new IOException("failures");
+        closeAll(files, failures);
+        if (failures.getSuppressed().length > 0) {
+            Throwable first = failures.getSuppressed()[0];
+            throw new IOException("not all files could be closed: " + first.getMessage(), first);
+        }
+    }
+
+    private static void closeAll(List<Closeable> files, Exception failure) {
+        for (Closeable file : files) {
+            try {
+                file.close();
+            } catch (IOException e) {
+                failure.addSuppressed(e);
+            }
+        }
+    }
+
+    /** Sorts entries by the file they go to. */
+    private static final class Batch implements StoredEntry.Cases<Batch> {
+        private final List<Block> blocks = new ArrayList<>();
+        private final List<Transaction> transactions = new ArrayList<>();
+        private long sequence;
+        private LastSigned signed = LastSigned.NOTHING;
+        private final List<LastFinal> finals = new ArrayList<>();
+        private @Nullable SavedAddressBook book;
+        private @Nullable List<DroppedTransaction> dropped;
+        private StoredEntry.@Nullable StateSnapshot snapshot;
+        private final List<FrozenPage> pages = new ArrayList<>();
+
+        @Override
+        public Batch checkedBlock(StoredEntry.CheckedBlock entry) {
+            blocks.add(entry.block());
+            return this;
+        }
+
+        @Override
+        public Batch ownTransaction(StoredEntry.OwnTransaction entry) {
+            transactions.add(entry.transaction());
+            return this;
+        }
+
+        @Override
+        public Batch dropped(StoredEntry.Dropped entry) {
+            dropped = entry.transactions();
+            return this;
+        }
+
+        @Override
+        public Batch recordSequence(StoredEntry.RecordSequence entry) {
+            sequence = Math.max(sequence, entry.sequence());
+            return this;
+        }
+
+        @Override
+        public Batch addressBook(StoredEntry.AddressBook entry) {
+            book = entry.book();
+            return this;
+        }
+
+        @Override
+        public Batch stateSnapshot(StoredEntry.StateSnapshot entry) {
+            snapshot = entry;
+            return this;
+        }
+
+        @Override
+        public Batch validatorSigned(StoredEntry.ValidatorSigned entry) {
+            signed = entry.signed();
+            return this;
+        }
+
+        @Override
+        public Batch finalCheckpoint(StoredEntry.FinalCheckpoint entry) {
+            finals.add(entry.last());
+            return this;
+        }
+
+        @Override
+        public Batch oldBlocks(StoredEntry.OldBlocks entry) {
+            pages.add(entry.page());
+            return this;
+        }
+    }
+}

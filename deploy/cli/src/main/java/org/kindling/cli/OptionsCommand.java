@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.kindling.cli.option.FolderOption;
-import org.kindling.cli.option.Settings;
+import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

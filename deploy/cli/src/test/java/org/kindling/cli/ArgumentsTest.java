@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.option.Settings;
+import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.kindling.cli.network.NetworkFiles;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
@@ -50,7 +50,7 @@ final class ClubFixture implements AutoCloseable {
     RunningPeer startValidator() throws IOException {
         Path wallet = folder.resolve("club/validator-1.wallet");
         PeerOptions founder = NetworkFiles.foundersInvitation(folder.resolve("club"))
-                .map(file -> options("me").invitedBy(Invitation.read(file.toString())))
+                .map(file -> options("me").invitedBy(CapsuleArgument.read(file.toString())))
                 .orElse(options("me"));
         RunningPeer peer = start(founder.of(NetworkFiles.read(folder.resolve("club")))
                 .validating(WalletFile.read(wallet))

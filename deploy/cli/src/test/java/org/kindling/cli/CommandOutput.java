@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
 import java.util.Properties;
-import org.kindling.cli.option.Settings;
+import org.kindling.cli.settings.Settings;
 
 /** Output and exit code of a command that ran in this process without environment variables and settings file. */
 public record CommandOutput(int exitCode, String out, String err) {

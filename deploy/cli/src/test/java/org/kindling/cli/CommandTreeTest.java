@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.option.Settings;
+import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;

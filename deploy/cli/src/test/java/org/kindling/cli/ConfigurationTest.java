@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.kindling.cli.option.Settings;
+import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;

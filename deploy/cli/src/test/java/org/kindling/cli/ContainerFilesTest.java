@@ -13,7 +13,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.cli.option.Settings;
+import org.kindling.cli.settings.Settings;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 

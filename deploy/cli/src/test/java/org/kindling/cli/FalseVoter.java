@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Instruction;

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;

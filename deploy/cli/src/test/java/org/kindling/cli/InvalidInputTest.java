@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.protocol.announce.TrackerUrl;
 

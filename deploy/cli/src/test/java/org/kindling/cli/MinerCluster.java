@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.KeyPair;

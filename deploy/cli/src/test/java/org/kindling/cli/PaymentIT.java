@@ -15,8 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
 
 /** Messages about payments that are delayed, dropped or impossible. */

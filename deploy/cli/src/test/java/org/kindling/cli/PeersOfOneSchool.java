@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.Facilities;

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.network.RecoveryStatement;
-import org.kindling.cli.option.ClusterOption;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.MailedTextTest;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.SecretFile;
+import org.kindling.cli.tracker.ClusterOption;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.files.TextFile;
@@ -209,7 +209,7 @@ final class SavedFilesTest {
 
         saved.again(file);
 
-        assertThat(Invitation.read(file.toString())).isEqualTo(capsule);
+        assertThat(CapsuleArgument.read(file.toString())).isEqualTo(capsule);
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.KeyPair;

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.peer.lab.engine.FaultCounts;
 import org.kindling.peer.lab.fault.SilentPeer;
 import org.kindling.peer.shell.workers.Workers;

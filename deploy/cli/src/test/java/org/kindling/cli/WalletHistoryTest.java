@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.kindling.cli.network.NetworkFiles;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.protocol.ledger.Address;
 
 /** Output of {@code kindling wallet history} for fixed responses of a peer. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.option.StakeOption;
+import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.files.TextFile;
 import org.kindling.localnet.process.GarbageCollector;
 import org.kindling.localnet.process.PeerProcess;

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.peer.Invitation;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
@@ -94,7 +94,7 @@ final class InvitationOutput {
                         : "not valid yet: " + Count.of(missing, "more administrator")
                                 + " must approve it with: kindling invite approve " + named
                                 + " --admin-key FILE --data DIR");
-        Invitation.warning(text).ifPresent(printer::message);
+        CapsuleArgument.warning(text).ifPresent(printer::message);
     }
 
     private static void record(KnownInvitation invitation, InvitationRecords records, Printer printer) {

@@ -1,6 +1,7 @@
 package org.kindling.cli.member;
 
 import java.util.List;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -40,7 +41,7 @@ final class InviteApproveCommand implements Runnable {
     @Override
     public void run() {
         output.check(printer);
-        Capsule capsule = org.kindling.cli.peer.Invitation.read(text);
+        Capsule capsule = CapsuleArgument.read(text);
         Invitation invitation = capsule.invitation()
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.REFUSED, "this capsule contains no invitation, so there is nothing to approve"));

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Redaction;
@@ -56,8 +56,8 @@ final class MemberNames {
     /** The key; it may be unknown to the roster if the text is a whole key or names a file. */
     PublicKey resolve(String argument) {
         String text = Printable.typed(argument);
-        if (Invitation.isText(text)) {
-            return invited(Invitation.invitationIn(text).grant());
+        if (CapsuleArgument.isText(text)) {
+            return invited(CapsuleArgument.invitationIn(text).grant());
         }
         if (isKey(text)) {
             return PublicKey.fromHex(text.toLowerCase(Locale.ROOT));
@@ -148,7 +148,7 @@ final class MemberNames {
         try {
             // A pipe can be read only once, and was always taken for a wallet.
             return Files.isRegularFile(file)
-                    ? Optional.of(Invitation.invitationIn(file.toString()).grant())
+                    ? Optional.of(CapsuleArgument.invitationIn(file.toString()).grant())
                     : Optional.empty();
         } catch (CommandFailed noInvitation) {
             return Optional.empty();

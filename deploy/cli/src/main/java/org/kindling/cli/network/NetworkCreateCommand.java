@@ -9,13 +9,10 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.option.ConsensusOption;
-import org.kindling.cli.option.ConsensusOption.Consensus;
-import org.kindling.cli.option.OperatorsOption;
-import org.kindling.cli.option.StakeOption;
-import org.kindling.cli.option.WorkOption;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.network.ConsensusOption.Consensus;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.Count;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
@@ -149,7 +146,7 @@ final class NetworkCreateCommand implements Runnable {
         NewFile.writeAll(out, NetworkFiles.SPEC_FILE, folder -> write(network, keys, folder));
         Optional<Capsule> invitation = invite.create(network, founder);
         print(network, keys, invitation.map(Capsule::text));
-        invitation.flatMap(capsule -> Invitation.warning(capsule.text())).ifPresent(printer::message);
+        invitation.flatMap(capsule -> CapsuleArgument.warning(capsule.text())).ifPresent(printer::message);
     }
 
     private NetworkSpec onStake(Keys keys, List<NetworkSpec.Allocation> allocations) {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.protocol.crypto.KeyPair;

@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.peer.PeerFolderProbe;
+import org.kindling.cli.settings.Settings;
+import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
@@ -110,7 +111,7 @@ public final class PeerOption {
                 + (new StoredOptions(folder).exists() ? "" : " (with --validator, --mine and --tracker as before)");
     }
 
-    static ExitCode code(int status) {
+    public static ExitCode code(int status) {
         if (status == NOT_READY) {
             return ExitCode.NOT_READY;
         }

@@ -31,7 +31,7 @@ public final class TokenOption {
     }
 
     /** Refuses a file with more than one word. Rationale: it may be a wallet, and would be sent to the API. */
-    static String read(Path file) {
+    public static String read(Path file) {
         String token = Printable.typed(SecretFile.text(file, TextFile.VALUE_BYTES_MAX, "--token-file", ExitCode.USAGE));
         if (!token.matches("[0-9A-Za-z_-]+")) {
             throw new CommandFailed(

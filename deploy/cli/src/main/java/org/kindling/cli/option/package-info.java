@@ -1,4 +1,4 @@
-/** Options shared by several commands, and defaults from the environment and the settings file. */
+/** Options and arguments that commands of several packages share. */
 @NullMarked
 package org.kindling.cli.option;
 

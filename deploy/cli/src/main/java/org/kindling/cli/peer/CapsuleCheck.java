@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
 import org.kindling.cli.peer.DoctorReport.Way;
@@ -41,7 +42,7 @@ final class CapsuleCheck {
 
     /** @param out how outbound connections leave this machine */
     static DoctorReport of(String invitation, WayOut out) {
-        PeerOptions invited = Invitation.accept(PeerOptions.in(Path.of(".")), invitation);
+        PeerOptions invited = CapsuleArgument.accept(PeerOptions.in(Path.of(".")), invitation);
         Capsule capsule = invited.capsule().orElseThrow();
         List<Door> doors = doors(capsule, invited.records());
         List<Way> ways = test(capsule, doors, out);

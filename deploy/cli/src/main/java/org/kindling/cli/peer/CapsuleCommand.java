@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.network.ZoneFile;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -79,7 +79,7 @@ public final class CapsuleCommand implements Runnable {
         }
         String capsule =
                 peer.ask(client -> client.read("/v1/capsule")).path("capsule").asText();
-        Invitation.warning(capsule).ifPresent(printer::message);
+        CapsuleArgument.warning(capsule).ifPresent(printer::message);
         if (printer.isJson()) {
             printer.json(JsonNodeFactory.instance.objectNode().put("capsule", capsule));
             return;

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.SeedOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;

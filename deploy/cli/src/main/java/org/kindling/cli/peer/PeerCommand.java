@@ -8,18 +8,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.ShutdownSignal;
-import org.kindling.cli.network.NetworkFiles;
-import org.kindling.cli.node.StopRequest;
+import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.lifecycle.StopRequest;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.HostPort;
-import org.kindling.cli.option.ProductionOption;
-import org.kindling.cli.option.SeedOption;
-import org.kindling.cli.option.Settings;
-import org.kindling.cli.option.StoredOptions;
+import org.kindling.cli.option.PeerFolderProbe;
 import org.kindling.cli.option.VerboseOption;
+import org.kindling.cli.settings.Settings;
+import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.wallet.ValidatorKey;
@@ -235,12 +235,12 @@ public final class PeerCommand implements Runnable {
             options = options.of(NetworkFiles.read(network));
             Optional<Path> founders = join == null ? NetworkFiles.foundersInvitation(network) : Optional.empty();
             if (founders.isPresent()) {
-                options = options.invitedBy(Invitation.read(founders.get().toString()));
+                options = options.invitedBy(CapsuleArgument.read(founders.get().toString()));
             }
         }
         if (join != null) {
             Optional<NetworkSpec> given = options.spec();
-            options = Invitation.accept(options, join);
+            options = CapsuleArgument.accept(options, join);
             requireSameNetwork(given, options.capsule());
         }
         if (trackers != null) {
@@ -334,7 +334,8 @@ public final class PeerCommand implements Runnable {
         Path data = peer.folder();
         Printer printer = new Printer(spec);
         Optional<Capsule> capsule = isPrivate(peer) ? Optional.empty() : capsule(peer, printer);
-        capsule.flatMap(invitation -> Invitation.warning(invitation.text())).ifPresent(printer::message);
+        capsule.flatMap(invitation -> CapsuleArgument.warning(invitation.text()))
+                .ifPresent(printer::message);
         PeerView.OwnValidator status = ownValidator(peer);
         Optional<JsonObject> missingKey = missingKey(peer);
         if (isJson) {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.ProductionOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.HostPort;
-import org.kindling.cli.peer.PeerFolderProbe;
+import org.kindling.cli.option.PeerFolderProbe;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;

@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.kindling.cli.option.NetworkName;
-import org.kindling.cli.option.TrackerAdminOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.identity.NetworkId;
 import picocli.CommandLine.Command;

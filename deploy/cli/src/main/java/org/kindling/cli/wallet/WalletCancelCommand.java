@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.PeriodOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;

@@ -3,11 +3,10 @@ package org.kindling.cli.wallet;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import org.kindling.cli.member.Appointment;
-import org.kindling.cli.option.FeeOption;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
-import org.kindling.cli.peer.Invitation;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
@@ -64,7 +63,7 @@ final class WalletJoinCommand implements Runnable {
     public void run() {
         waiting.requireReachable(peer);
         KeyPair key = passphrase.read(wallet);
-        Credential credential = Invitation.invitationIn(invitation).credentialOf(key.publicKey());
+        Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
         if (credential.grant().content().role() == MemberRole.VALIDATOR) {
             Appointment.check(key.publicKey(), peer, token, printer, isForced);
         }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;

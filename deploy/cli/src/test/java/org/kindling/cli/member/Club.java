@@ -16,8 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.network.NetworkFiles;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
@@ -53,7 +53,7 @@ final class Club implements AutoCloseable {
                 "me",
                 PeerOptions.in(folder.resolve("me"))
                         .of(NetworkFiles.read(network))
-                        .invitedBy(Invitation.read(path("club/founders.capsule")))
+                        .invitedBy(CapsuleArgument.read(path("club/founders.capsule")))
                         .validating(WalletFile.read(network.resolve("validator-1.wallet"))));
     }
 
@@ -69,7 +69,7 @@ final class Club implements AutoCloseable {
 
     private void join(String name, PeerOptions options) throws IOException {
         succeeded(admin("invite", "create", "--name", name, "--save", path(name + ".invitation")));
-        start(name, options.invitedBy(Invitation.read(path(name + ".invitation"))));
+        start(name, options.invitedBy(CapsuleArgument.read(path(name + ".invitation"))));
         awaitRole(name, "member");
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.wallet.WalletFile;
 import org.kindling.peer.shell.PeerOptions;
@@ -101,7 +101,7 @@ final class MemberCommandsIT {
             club.start(
                     "anna",
                     PeerOptions.in(folder.resolve("anna"))
-                            .invitedBy(Invitation.read(invitation))
+                            .invitedBy(CapsuleArgument.read(invitation))
                             .validating(WalletFile.read(folder.resolve("anna.wallet"))));
             Patience.until(
                     "the join is postponed",
@@ -109,7 +109,7 @@ final class MemberCommandsIT {
             assertThat(club.at("anna", "status").out()).contains("start without --validator");
 
             club.stop("anna");
-            club.start("anna", PeerOptions.in(folder.resolve("anna")).invitedBy(Invitation.read(invitation)));
+            club.start("anna", PeerOptions.in(folder.resolve("anna")).invitedBy(CapsuleArgument.read(invitation)));
             club.awaitRole("anna", "validator");
             Patience.until(
                     "it says that it makes blocks",
@@ -128,8 +128,8 @@ final class MemberCommandsIT {
             assertThat(Files.readString(folder.resolve("me/invitations.jsonl")))
                     .doesNotContain(
                             text,
-                            Invitation.invitationIn(text).seed().hex(),
-                            Invitation.invitationIn(text).secret().hex());
+                            CapsuleArgument.invitationIn(text).seed().hex(),
+                            CapsuleArgument.invitationIn(text).secret().hex());
             assertThat(succeeded(club.admin("member", "revoke", "dora", "--wait", "available:1"))
                             .err())
                     .contains("withdraws the invitation for Dora");

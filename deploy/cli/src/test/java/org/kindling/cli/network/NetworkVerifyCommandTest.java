@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.peer.Invitation;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
@@ -57,7 +57,7 @@ public final class MailedTextTest {
                     text.split("(?<=\\G.{" + (5 + random.nextInt(150)) + "})"));
             String mail = SURROUNDINGS.get(number % SURROUNDINGS.size()).formatted(wrapped.replace("--", "—"));
 
-            assertThat(Invitation.read(mail)).as(mail).isEqualTo(capsule);
+            assertThat(CapsuleArgument.read(mail)).as(mail).isEqualTo(capsule);
         }
     }
 
@@ -67,14 +67,15 @@ public final class MailedTextTest {
         Path mail = Files.writeString(
                 folder.resolve("mail.eml"), "Grüße\r\n" + text + "\r\n> " + text, StandardCharsets.ISO_8859_1);
 
-        assertThat(Invitation.read(mail.toString())).isEqualTo(capsule(1));
-        assertThat(Invitation.read(text.substring(Capsule.SCHEME.length()))).isEqualTo(capsule(1));
+        assertThat(CapsuleArgument.read(mail.toString())).isEqualTo(capsule(1));
+        assertThat(CapsuleArgument.read(text.substring(Capsule.SCHEME.length())))
+                .isEqualTo(capsule(1));
     }
 
     @Test
     void twoDifferentInvitationsAreRefused() {
-        assertThatThrownBy(() ->
-                        Invitation.read(capsule(1).text() + " or " + capsule(2).text()))
+        assertThatThrownBy(() -> CapsuleArgument.read(
+                        capsule(1).text() + " or " + capsule(2).text()))
                 .hasMessageContaining("2 different ones");
     }
 
@@ -84,7 +85,7 @@ public final class MailedTextTest {
             String text = capsule(number).text();
             String wrapped = text.substring(0, 72) + "\n> " + text.substring(72);
             for (String mistyped : List.of(text.substring(0, 130), text.substring(1), wrapped.replace(':', ';'))) {
-                assertThatThrownBy(() -> Invitation.read(mistyped))
+                assertThatThrownBy(() -> CapsuleArgument.read(mistyped))
                         .isInstanceOf(CommandFailed.class)
                         .hasMessageNotContaining(text.substring(20, 30))
                         .hasMessageNotContaining(text.substring(100, 110));

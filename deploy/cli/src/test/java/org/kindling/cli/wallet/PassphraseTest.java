@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.network.NetworkFiles;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.Passphrase.Outdated;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;

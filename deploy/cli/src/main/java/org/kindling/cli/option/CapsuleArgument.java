@@ -1,0 +1,145 @@
+package org.kindling.cli.option;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.InvalidOption;
+import org.kindling.cli.support.MailedText;
+import org.kindling.cli.support.Redaction;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
+import org.kindling.peer.shell.PeerOptions;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.announce.TrackerUrl;
+import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.identity.IdentityReader;
+import org.kindling.protocol.membership.Invitation;
+
+/** Reads the value of {@code --join}: a capsule, also within a mail, a file with such text, or a capsule file. */
+public final class CapsuleArgument {
+    private static final String ONLY_HERE =
+            "the invitation works on this machine only; to invite others, start the peer with --listen at an address they"
+                    + " can reach, or add --advertise HOST:PORT";
+
+    /** Holds the largest capsule file, and a mail with an invitation. */
+    private static final int FILE_BYTES_MAX = 1 << 20;
+
+    private CapsuleArgument() {}
+
+    /** Whether an argument is meant as a capsule itself, and not as a file or a name. */
+    public static boolean isText(String argument) {
+        return new MailedText(argument).mentions(Capsule.SCHEME) && !isFile(argument);
+    }
+
+    public static PeerOptions accept(PeerOptions options, String text) {
+        if (isText(text)) {
+            return options.invitedBy(capsule(text, "invalid capsule"));
+        }
+        // A double click selects a capsule without its scheme.
+        List<Capsule> bare = capsules(Capsule.SCHEME + text);
+        if (bare.size() == 1) {
+            return options.invitedBy(bare.get(0));
+        }
+        try {
+            return acceptFile(options, SecretFile.bytes(Path.of(text), FILE_BYTES_MAX), text);
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED, "'" + text + "' does not contain a capsule: " + e.getMessage(), e);
+        } catch (AccessDeniedException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' cannot be read: " + FileFailure.reason(e), e);
+        } catch (IOException | InvalidPathException e) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "'" + Redaction.of(text) + "' is neither a capsule (which starts with '" + Capsule.SCHEME
+                            + "') nor a readable file");
+        }
+    }
+
+    private static PeerOptions acceptFile(PeerOptions options, byte[] content, String name) {
+        try {
+            return options.invitedBy(IdentityReader.capsuleFile(content));
+        } catch (MalformedException e) {
+            // The other text of a mail may be in any encoding.
+            String text = TextFile.decodeLeniently(content);
+            if (new MailedText(text).mentions(Capsule.SCHEME)) {
+                return options.invitedBy(capsule(text, "invalid capsule in '" + name + "'"));
+            }
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + name
+                            + "' does not contain a capsule; create one on a running peer with: kindling capsule --data DIR"
+                            + " or, in a private network, with: kindling invite create",
+                    e);
+        }
+    }
+
+    private static boolean isFile(String text) {
+        try {
+            return Files.exists(Path.of(text));
+        } catch (InvalidPathException noPath) {
+            return false;
+        }
+    }
+
+    /** The capsule in this text, or in the file that it names. */
+    public static Capsule read(String text) {
+        return accept(PeerOptions.in(Path.of(".")), text).capsule().orElseThrow();
+    }
+
+    /** The part of a capsule that admits members; fails if there is none. */
+    public static Invitation invitationIn(String text) {
+        return read(text)
+                .invitation()
+                .orElseThrow(() -> new CommandFailed(ExitCode.REFUSED, "this capsule contains no invitation"));
+    }
+
+    /** A warning if the capsule names nothing that another machine can reach, and is not empty. */
+    public static Optional<String> warning(String capsule) {
+        Capsule read = capsule(capsule, "invalid capsule");
+        boolean isEmpty = read.doors().isEmpty() && read.trackers().isEmpty();
+        boolean isOnlyHere =
+                read.doors().stream().allMatch(door -> door.endpoint().isLoopback())
+                        && read.trackers().stream().allMatch(TrackerUrl::isOnThisMachine);
+        return isOnlyHere && !isEmpty ? Optional.of(ONLY_HERE) : Optional.empty();
+    }
+
+    private static Capsule capsule(String text, String problem) {
+        List<Capsule> capsules = capsules(text);
+        if (capsules.size() > 1) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    problem + ": the text has " + capsules.size() + " different ones; copy only one of them");
+        }
+        if (capsules.size() == 1) {
+            return capsules.get(0);
+        }
+        // The parser says what is wrong with the longest candidate.
+        String longest = new MailedText(text)
+                .values(Capsule.SCHEME, Optional::of).stream()
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse("");
+        try {
+            return Capsule.parse(longest);
+        } catch (MalformedException e) {
+            throw new CommandFailed(ExitCode.REFUSED, problem + ": " + InvalidOption.message(e), e);
+        }
+    }
+
+    private static List<Capsule> capsules(String text) {
+        return new MailedText(text).values(Capsule.SCHEME, candidate -> {
+            try {
+                return Optional.of(Capsule.parse(candidate));
+            } catch (MalformedException incomplete) {
+                return Optional.empty();
+            }
+        });
+    }
+}

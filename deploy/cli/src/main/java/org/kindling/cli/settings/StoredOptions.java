@@ -1,0 +1,141 @@
+package org.kindling.cli.settings;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Properties;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
+import org.kindling.files.PrivateFiles;
+import org.kindling.protocol.announce.TrackerUrl;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The options of {@code kindling peer} that a data directory remembers, in a settings file of its own.
+ *
+ * @param folder the data directory
+ */
+public record StoredOptions(Path folder) {
+    private static final String HEADER =
+            "# Options of 'kindling peer' for this directory. 'kindling peer --remember' writes this file again.\n";
+
+    /** The directory keeps its network by itself, an invitation is a secret, and the caller chooses the output. */
+    private static final List<String> NEVER = List.of(Settings.DATA, "--network", "--join", "--json");
+
+    public Path file() {
+        return folder.resolve("options.properties");
+    }
+
+    public boolean exists() {
+        return Files.exists(file());
+    }
+
+    static boolean isStorable(OptionSpec option) {
+        return option.command().qualifiedName().equals("kindling peer")
+                && Settings.isSettable(option)
+                && !option.usageHelp()
+                && !option.versionHelp()
+                && !NEVER.contains(Settings.name(option));
+    }
+
+    Properties read() {
+        return exists() ? SettingsFile.read(file()) : new Properties();
+    }
+
+    /**
+     * Stores the options with which a peer runs, wherever they were set.
+     *
+     * @param warnings receives a sentence for each value that is left out
+     */
+    public void remember(CommandSpec peer, Consumer<String> warnings) {
+        Properties stored = new Properties();
+        for (OptionSpec option : peer.options()) {
+            Object value = option.getValue();
+            boolean isSet = !option.originalStringValues().isEmpty()
+                    || Settings.of(peer).find(option).isPresent();
+            if (!isStorable(option) || !isSet || value == null || value.equals(false)) {
+                continue;
+            }
+            Collection<?> values = value instanceof Collection<?> several ? several : List.of(value);
+            List<String> kept = values.stream()
+                    .filter(one -> isLasting(option, one, warnings))
+                    .map(one -> String.valueOf(one instanceof Path path ? path.toAbsolutePath() : one))
+                    .toList();
+            if (!kept.isEmpty()) {
+                stored.put(Settings.key(option), String.join(SettingsFile.NEXT, kept));
+            }
+        }
+        write(stored);
+    }
+
+    private static boolean isLasting(OptionSpec option, Object value, Consumer<String> warnings) {
+        String name = Settings.name(option);
+        if (value instanceof Path path && isDescriptor(path)) {
+            warnings.accept(name + " " + path + " is not remembered, because it exists only for this start");
+            return false;
+        }
+        if (name.equals("--tracker") && TrackerUrl.parse(value.toString()).hasKey()) {
+            warnings.accept(name + " " + TrackerUrl.withoutKey(value.toString())
+                    + " is not remembered, because it contains a personal key; give it at each start");
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean isDescriptor(Path path) {
+        return path.startsWith("/dev/fd")
+                || path.startsWith("/dev/stdin")
+                || path.startsWith("/proc")
+                || (Files.exists(path) && !Files.isRegularFile(path));
+    }
+
+    /**
+     * Removes options; the file is deleted with the last one.
+     *
+     * @return the keys that were stored
+     */
+    public List<String> forget(Collection<String> keys) {
+        Properties stored = read();
+        List<String> found =
+                keys.stream().distinct().filter(stored::containsKey).toList();
+        if (!found.isEmpty()) {
+            found.forEach(stored::remove);
+            write(stored);
+        }
+        return found;
+    }
+
+    /** Works also if the file is damaged. */
+    public void forgetAll() {
+        write(new Properties());
+    }
+
+    private void write(Properties stored) {
+        StringBuilder text = new StringBuilder(HEADER);
+        for (String key : new TreeSet<>(stored.stringPropertyNames())) {
+            for (String value : stored.getProperty(key).split(SettingsFile.NEXT, -1)) {
+                text.append(SettingsFile.line(key, value));
+            }
+        }
+        byte[] content = text.toString().getBytes(StandardCharsets.UTF_8);
+        try {
+            if (stored.isEmpty()) {
+                Files.deleteIfExists(file());
+            } else if (exists()) {
+                PrivateFiles.rewriteForOwner(file(), content);
+            } else {
+                Draft.rewrite(file(), content);
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, "'" + file() + "' cannot be written: " + FileFailure.reason(e), e);
+        }
+    }
+}

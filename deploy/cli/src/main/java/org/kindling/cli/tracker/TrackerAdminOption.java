@@ -1,0 +1,137 @@
+package org.kindling.cli.tracker;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.HostPort;
+import org.kindling.cli.option.PeerFolderProbe;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FolderLock;
+import org.kindling.files.TextFile;
+import org.kindling.peer.shell.api.ApiException;
+import org.kindling.peer.shell.api.JsonClient;
+import org.kindling.tracker.gate.HostNames;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * Selects a running tracker by its data directory, which contains the URL and the token of its admin API, or by address
+ * and token.
+ */
+public final class TrackerAdminOption {
+    private static final JsonClient.Whom TRACKER = new JsonClient.Whom(
+            "tracker", "is it running? 'kindling tracker --data DIR' prints the address of its admin API");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "Data directory of the tracker.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--admin",
+            paramLabel = "HOST:PORT",
+            description = "Address of the tracker's admin API, if its data directory is on another machine.")
+    private @Nullable String admin;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "With --admin: file that contains the token, such as a copy of the tracker's admin.token.")
+    private @Nullable Path tokenFile;
+
+    /** Content of that file, which may be a descriptor that can be read only once. */
+    private @Nullable String token;
+
+    /** A query to the admin API of a tracker. */
+    public interface Question<T> {
+        public T ask(JsonClient client) throws IOException;
+    }
+
+    /** Queries the tracker, and converts errors to messages and exit codes. */
+    public <T> T ask(Question<T> question) {
+        try {
+            return question.ask(client());
+        } catch (ApiException e) {
+            throw new CommandFailed(PeerOption.code(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.NOT_READY, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private JsonClient client() {
+        boolean isByAddress = isTyped("--admin") || (data == null && admin != null);
+        if (isTyped("--data") && isTyped("--admin")) {
+            throw new CommandFailed(ExitCode.USAGE, "--data and --admin both name a tracker; leave one of them out");
+        }
+        if (isByAddress) {
+            return new JsonClient(url(String.valueOf(admin)), token(), TRACKER);
+        }
+        if (data == null) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "no tracker given; name its data directory with --data DIR, or its admin API with --admin HOST:PORT");
+        }
+        PeerFolderProbe.rejectFile(data);
+        String stored = read(
+                        data,
+                        TrackerAdministration.TOKEN_FILE,
+                        "is '" + data + "' the data directory of a running tracker?")
+                .toLowerCase(Locale.ROOT);
+        requireRunning(data);
+        String url = read(data, TrackerAdministration.URL_FILE, "the tracker is still starting; try again");
+        return new JsonClient(url, stored, TRACKER);
+    }
+
+    /**
+     * Rationale: after a crash another program may listen on the same port, and must not receive the token. The URL is
+     * read only after this check, because a tracker deletes the URL of its predecessor before it locks the directory.
+     */
+    private static void requireRunning(Path folder) {
+        if (!FolderLock.isHeldElsewhere(folder)) {
+            throw new CommandFailed(
+                    ExitCode.NOT_READY,
+                    "the tracker in '" + folder + "' is not running; start it: kindling tracker --data "
+                            + ShellWord.of(folder));
+        }
+    }
+
+    private static String url(String text) {
+        HostPort address = HostPort.parse(text, "--admin");
+        return "http://" + HostNames.bracketed(address.host()) + ":" + address.port();
+    }
+
+    private String token() {
+        if (tokenFile == null) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "the admin API needs a token; name a file that contains it with --token-file FILE");
+        }
+        if (token == null) {
+            token = TokenOption.read(tokenFile);
+        }
+        return token;
+    }
+
+    private static String read(Path folder, String name, String ifMissing) {
+        Path file = folder.resolve(name);
+        try {
+            return TextFile.value(file);
+        } catch (NoSuchFileException e) {
+            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' does not exist; " + ifMissing, e);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        }
+    }
+
+    private boolean isTyped(String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+}

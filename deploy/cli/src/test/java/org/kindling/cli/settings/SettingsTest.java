@@ -1,0 +1,138 @@
+package org.kindling.cli.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.cli.Main;
+import org.kindling.cli.support.CommandFailed;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The settings file as editors save it. */
+final class SettingsTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data=my peer\n",
+                "data=my peer\r\n",
+                "\uFEFFdata=my peer\r\n",
+                "data=my peer \t\n",
+                "data=my peer"
+            })
+    void valueIsTheSameWhateverTheEditorAdds(String text) throws Exception {
+        Path file = folder.resolve("kindling.properties");
+        Files.write(file, text.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(SettingsFile.read(file).getProperty("data")).isEqualTo("my peer");
+    }
+
+    @Test
+    void fileMayBeSavedAsWindowsUnicode() throws Exception {
+        Path file = folder.resolve("kindling.properties");
+        Files.write(file, "\uFEFFdata=Bürgerkasse\r\n".getBytes(StandardCharsets.UTF_16LE));
+
+        assertThat(SettingsFile.read(file).getProperty("data")).isEqualTo("Bürgerkasse");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tracker=http://a.test:1\ntracker=udp://b.test:2/x,y\n",
+                "tracker=http://a.test:1, udp://b.test:2/x,y\n",
+                "tracker=http://a.test:1 \\\n  udp://b.test:2/x,y\n"
+            })
+    void severalTrackersCanBeSet(String text) throws Exception {
+        assertThat(parsed(text, "--tracker").<List<String>>getValue())
+                .containsExactly("http://a.test:1", "udp://b.test:2/x,y");
+    }
+
+    @Test
+    void theLastLineCountsForAnOptionWithOneValue() throws Exception {
+        assertThat(parsed("listen=a:1\nlisten=b:2\n", "--listen").<String>getValue())
+                .isEqualTo("b:2");
+        assertThat(settings("listen=a:1\nlisten=b:2\n").warnings(Main.commandLine()))
+                .singleElement()
+                .asString()
+                .contains("several lines", "'listen'");
+    }
+
+    @Test
+    void quotationMarksCauseAWarning() throws Exception {
+        assertThat(settings("data=\"my peer\"\n").warnings(Main.commandLine()))
+                .singleElement()
+                .asString()
+                .contains("quotation marks", "'data'");
+    }
+
+    @Test
+    void anInvalidEscapeIsReportedWithItsLine() throws Exception {
+        assertThatThrownBy(() -> settings("json=no\ndata=C:\\users\\me\n"))
+                .isInstanceOf(CommandFailed.class)
+                .hasMessageContaining("line 2");
+    }
+
+    @Test
+    void escapedBackslashesAndCommentsAreNoInvalidEscapes() throws Exception {
+        String text = "# was in C:\\users\nlisten=C:\\\\users\\\\anna\n";
+
+        assertThat(parsed(text, "--listen").<String>getValue()).isEqualTo("C:\\users\\anna");
+        assertThatThrownBy(() -> settings(text + "data=\\users")).hasMessageContaining("line 3");
+    }
+
+    @Test
+    void everyValueIsReadAsItWasWritten() throws Exception {
+        Random random = new Random(1);
+        int[] characters = "\\u0a =:#!\t\n\r$ü𝄞\u2003\uFEFF".codePoints().toArray();
+        Path file = folder.resolve("written.properties");
+        for (int i = 0; i < 500; i++) {
+            int[] drawn = random.ints(random.nextInt(8), 0, characters.length)
+                    .map(at -> characters[at])
+                    .toArray();
+            String value = new String(drawn, 0, drawn.length);
+
+            Files.writeString(file, SettingsFile.line("key", value) + "next=1");
+
+            assertThat(SettingsFile.read(file)).containsOnly(Map.entry("key", value), Map.entry("next", "1"));
+        }
+    }
+
+    @Test
+    void defaultDirectoryIsTheUsualOneOfEachSystem() {
+        Map<String, String> home = Map.of("HOME", folder.toString(), "XDG_DATA_HOME", "relative");
+
+        assertThat(DefaultFolder.of(home, "Linux")).contains(folder.resolve(".local/share/kindling/peer"));
+        assertThat(DefaultFolder.of(home, "Mac OS X"))
+                .contains(folder.resolve("Library/Application Support/kindling/peer"));
+        assertThat(DefaultFolder.of(Map.of("LOCALAPPDATA", folder.toString()), "Windows 11"))
+                .contains(folder.resolve("kindling/peer"));
+        assertThat(DefaultFolder.of(Map.of("XDG_DATA_HOME", folder.toString()), "Linux"))
+                .contains(folder.resolve("kindling/peer"));
+        assertThat(DefaultFolder.of(Map.of("HOME", "?"), "Linux")).isEmpty();
+    }
+
+    private Settings settings(String text) throws Exception {
+        return new Settings(
+                Map.of(), SettingsFile.read(Files.writeString(folder.resolve("kindling.properties"), text)));
+    }
+
+    private OptionSpec parsed(String text, String option) throws Exception {
+        CommandLine.ParseResult peer = Main.commandLine()
+                .setDefaultValueProvider(settings(text))
+                .parseArgs("peer", "--data", "me")
+                .subcommand();
+        return peer.commandSpec().findOption(option);
+    }
+}

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.Facilities;

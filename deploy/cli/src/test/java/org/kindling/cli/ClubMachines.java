@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.store.NodeKeyFile;
 

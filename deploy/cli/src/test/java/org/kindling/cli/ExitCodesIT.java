@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.announce.TrackerUrl;
 
 /** Usage errors: reported in one line, before any peer is queried and any file is written. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 
 /** Messages about payments that are delayed, dropped or impossible. */
 final class PaymentIT {

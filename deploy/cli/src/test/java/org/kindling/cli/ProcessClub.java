@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.cli.ClubMachines.Machine;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.lab.scenario.membership.ClubPlan;
 import org.kindling.peer.lab.scenario.membership.ClubStep;

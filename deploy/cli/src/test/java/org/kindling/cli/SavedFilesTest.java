@@ -24,7 +24,7 @@ import org.kindling.cli.support.MailedTextTest;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.tracker.ClusterOption;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;

@@ -14,6 +14,7 @@ import org.kindling.cli.settings.OptionOrigin;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.client.wallet.WalletException;
 import org.kindling.files.FileFailure;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine;
@@ -107,6 +108,14 @@ public final class Failures {
     private static Optional<CommandFailed> explained(Throwable thrown) {
         if (thrown instanceof CommandFailed failure) {
             return Optional.of(failure);
+        }
+        if (thrown instanceof WalletException wallet) {
+            ExitCode exitCode = switch (wallet.reason()) {
+                case MISSING -> ExitCode.USAGE;
+                case IO -> ExitCode.FAILED;
+                case EXISTS, INVALID, NOT_PRIVATE, PASSPHRASE -> ExitCode.REFUSED;
+            };
+            return Optional.of(new CommandFailed(exitCode, String.valueOf(wallet.getMessage()), wallet));
         }
         if (thrown instanceof InvalidPathException invalid) {
             // Windows forbids characters such as ':' and '?'. The text itself may be a misplaced secret.

@@ -22,7 +22,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.WalletCommand;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.Folders;
 import org.kindling.localnet.process.MachineShare;
 import org.kindling.localnet.process.StartFailed;

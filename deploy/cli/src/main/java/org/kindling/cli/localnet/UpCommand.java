@@ -27,7 +27,7 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.wallet.WalletCommand;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.FolderLock;
 import org.kindling.files.TextFile;

@@ -18,7 +18,8 @@ import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Redaction;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletException;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.PublicKey;
@@ -66,7 +67,7 @@ final class MemberNames {
         keys().filter(key -> isAbbreviation(text, key)).forEach(found::add);
         try {
             existing(argument).map(this::keyIn).ifPresent(found::add);
-        } catch (CommandFailed unusable) {
+        } catch (CommandFailed | WalletException unusable) {
             if (found.isEmpty()) {
                 throw unusable;
             }

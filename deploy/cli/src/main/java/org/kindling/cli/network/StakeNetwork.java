@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.wallet.WalletCommand;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;

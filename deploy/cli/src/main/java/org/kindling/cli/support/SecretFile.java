@@ -13,7 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /** Files with secrets, such as wallets, passphrases and tokens. */
 public final class SecretFile {
-    private static final Logger LOG = LoggerFactory.getLogger(SecretFile.class);
+    /** Rationale: logging starts slowly, and most commands have nothing to log. */
+    private static final class Log {
+        static final Logger LOG = LoggerFactory.getLogger(SecretFile.class);
+    }
 
     private SecretFile() {}
 
@@ -54,8 +57,17 @@ public final class SecretFile {
     /** As {@link PrivateFiles#requirePrivate}; warns if every user can read a file that a service manager provides. */
     public static void requirePrivate(Path file) throws IOException {
         PrivateFiles.requirePrivate(file);
-        if (PrivateFiles.isReadableByAll(file)) {
-            LOG.warn("{} can be read by every user of this machine", file);
+        warnIfReadableByAll(file);
+    }
+
+    /** Warns if every user can read a file that a service manager provides. */
+    public static void warnIfReadableByAll(Path file) {
+        try {
+            if (PrivateFiles.isReadableByAll(file)) {
+                Log.LOG.warn("{} can be read by every user of this machine", file);
+            }
+        } catch (IOException e) {
+            Log.LOG.warn("{}", FileFailure.reason(e));
         }
     }
 
@@ -66,7 +78,7 @@ public final class SecretFile {
                 requirePrivate(file);
             }
         } catch (IOException e) {
-            LOG.warn("{}", e.getMessage());
+            Log.LOG.warn("{}", e.getMessage());
         }
     }
 }

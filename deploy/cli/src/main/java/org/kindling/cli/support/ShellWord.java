@@ -1,6 +1,6 @@
 package org.kindling.cli.support;
 
-import org.kindling.peer.shell.diagnosis.ShellQuoting;
+import org.kindling.files.ShellQuoting;
 
 /** An argument in a printed command line, quoted so that the line can be pasted into a shell. */
 public final class ShellWord {

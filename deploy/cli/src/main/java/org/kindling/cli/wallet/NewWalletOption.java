@@ -2,7 +2,9 @@ package org.kindling.cli.wallet;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.support.NewFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.KeyPair;
 import picocli.CommandLine.Option;
 

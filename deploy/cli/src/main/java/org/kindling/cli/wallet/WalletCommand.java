@@ -11,6 +11,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.PublicKey;

@@ -2,6 +2,7 @@ package org.kindling.cli.wallet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
+import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;

@@ -18,7 +18,7 @@ import java.util.Map;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.Facilities;

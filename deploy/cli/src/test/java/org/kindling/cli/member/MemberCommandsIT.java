@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.wallet.WalletFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.tracker.Patience;
 

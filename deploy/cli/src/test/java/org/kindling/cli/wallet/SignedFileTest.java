@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.boundary.Limits;
 
 /** Offline signing for a network of 100 days, which may have been off for any part of them. */

@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.client.wallet;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
+import org.kindling.client.wallet.WalletException.Reason;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
@@ -24,7 +23,7 @@ import org.kindling.protocol.crypto.KeyPair;
  *
  * <p>Earlier releases used the text as Java had decoded it for the locale, so those readings are tried too.
  */
-final class Passphrase {
+public final class Passphrase {
     /** What Java makes of bytes that do not fit an encoding. */
     private static final char REPLACEMENT = '\uFFFD';
 
@@ -37,19 +36,19 @@ final class Passphrase {
     }
 
     /** Why a key that has opened should be encrypted again. */
-    enum Outdated {
+    public enum Outdated {
         /** The key is safe, but only this spelling opens it. */
         SPELLING,
         /** A locale has replaced each byte outside ASCII by the same character, so other words open the key too. */
         LETTERS_LOST
     }
 
-    static Passphrase of(String text) {
+    public static Passphrase of(String text) {
         return of(text.getBytes(UTF_8), UTF_8);
     }
 
     /** @param locale encoding of the bytes if they are not UTF-8, which terminals send whatever the locale says */
-    static Passphrase of(byte[] typed, Charset locale) {
+    public static Passphrase of(byte[] typed, Charset locale) {
         String unicode = new String(typed, UTF_8);
         return new Passphrase(
                 Arrays.equals(unicode.getBytes(UTF_8), typed) ? unicode : new String(typed, locale),
@@ -62,12 +61,12 @@ final class Passphrase {
         return Printable.typed(Normalizer.normalize(text, Form.NFKC));
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return text.isEmpty();
     }
 
     /** The standard form, for a new file; fails if its user could not enter it again. */
-    char[] forEncryption() {
+    public char[] forEncryption() {
         String standard = standard();
         if (standard.isEmpty()) {
             throw refusal("is empty");
@@ -82,12 +81,12 @@ final class Passphrase {
         return standard.toCharArray();
     }
 
-    private static CommandFailed refusal(String why) {
-        return new CommandFailed(ExitCode.REFUSED, "the passphrase " + why + "; nothing was changed");
+    private static WalletException refusal(String why) {
+        return new WalletException(Reason.PASSPHRASE, "the passphrase " + why + "; nothing was changed");
     }
 
     /** The key; empty if the passphrase is wrong. */
-    Optional<KeyPair> open(EncryptedSeed seed, Consumer<Outdated> warning) {
+    public Optional<KeyPair> open(EncryptedSeed seed, Consumer<Outdated> warning) {
         for (String reading : readings()) {
             Optional<KeyPair> key = seed.open(reading.toCharArray());
             if (key.isPresent()) {

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.diagnosis;
+package org.kindling.files;
 
 import java.io.File;
 import java.util.regex.Pattern;

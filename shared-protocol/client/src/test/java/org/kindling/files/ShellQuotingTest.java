@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.diagnosis;
+package org.kindling.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.client.wallet;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -6,21 +6,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.CommandOutput;
-import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.wallet.Passphrase.Outdated;
+import org.kindling.client.wallet.Passphrase.Outdated;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
 
 final class PassphraseTest {
-    private static final KeyPair KEY = NetworkFiles.devKey("any", 1);
+    private static final KeyPair KEY = KeyPair.fromSeed(Bytes.wrap(new byte[KeyPair.SEED_SIZE]));
 
     private final List<Outdated> warnings = new ArrayList<>();
 
@@ -64,22 +60,6 @@ final class PassphraseTest {
                 .hasMessageContaining("unknown encoding");
         assertThatThrownBy(Passphrase.of("a\u001b[Db")::forEncryption).hasMessageContaining("arrow key");
         assertThatThrownBy(Passphrase.of("\u00a0 ")::forEncryption).hasMessageContaining("is empty");
-    }
-
-    @Test
-    void settingThePassphraseAnewEndsTheWarning(@TempDir Path folder) throws Exception {
-        Path wallet = folder.resolve("w");
-        WalletFile.create(wallet, KEY, "\uFFFD".repeat(12).toCharArray());
-        String word = Files.writeString(folder.resolve("word"), "пароль\n").toString();
-
-        CommandOutput first = CommandOutput.by(
-                "wallet", "passphrase", wallet.toString(), "--passphrase-file", word, "--new-passphrase-file", word);
-        CommandOutput second = CommandOutput.by(
-                "wallet", "passphrase", wallet.toString(), "--passphrase-file", word, "--remove", "--json");
-
-        assertThat(first.err()).contains("other words of the same length", "kindling wallet passphrase");
-        assertThat(second.err()).doesNotContain("warning");
-        assertThat(second.out()).contains("\"isEncrypted\" : false");
     }
 
     private static EncryptedSeed encrypted(String reading) {

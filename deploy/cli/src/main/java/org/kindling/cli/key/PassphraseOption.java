@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.cli.key;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -9,6 +9,8 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.client.wallet.Passphrase;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
@@ -40,11 +42,13 @@ public final class PassphraseOption {
 
     /** The key in this wallet; asks for the passphrase only if it is encrypted. */
     public KeyPair read(Path wallet) {
-        return WalletFile.read(wallet, this::decrypt);
+        KeyPair key = WalletFile.read(wallet, this::decrypt);
+        SecretFile.warnIfReadableByAll(wallet);
+        return key;
     }
 
     /** The key in this {@code node.key}; asks for the passphrase only if it is encrypted. */
-    KeyPair readNodeKey(Path file) {
+    public KeyPair readNodeKey(Path file) {
         return NodeKey.read(file, this::decrypt);
     }
 
@@ -93,7 +97,7 @@ public final class PassphraseOption {
     }
 
     /** A passphrase for a new file, from the named file or typed twice. */
-    static char[] choose(@Nullable Path from, String option) {
+    public static char[] choose(@Nullable Path from, String option) {
         if (from != null) {
             return content(from, TextFile.VALUE_BYTES_MAX, option).forEncryption();
         }

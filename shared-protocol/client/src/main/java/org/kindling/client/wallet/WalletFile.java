@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.client.wallet;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,13 +16,11 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NewFile;
-import org.kindling.cli.support.SecretFile;
-import org.kindling.cli.support.ShellWord;
+import org.kindling.client.wallet.WalletException.Reason;
+import org.kindling.files.Draft;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
+import org.kindling.files.ShellQuoting;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.EncryptedSeed;
@@ -49,14 +47,14 @@ public final class WalletFile {
             Pattern.compile(MAGIC_ENCRYPTED + " ([0-9a-f]{64}) (\\S+) ([0-9a-f]{32}) ([0-9a-f]{24}) ([0-9a-f]{96})");
     private static final Pattern ANY_VERSION = Pattern.compile("kindling-wallet-[0-9]+ .*", Pattern.DOTALL);
     private static final int CHECK_DIGITS = 8;
-    /** Beyond the end of the file, and not the byte that {@link ValidatorKey} locks while a validator runs. */
+    /** Beyond the end of the file, and not the byte that a running validator locks. */
     private static final long LOCK_POSITION = Long.MAX_VALUE - 2;
 
     private WalletFile() {}
 
     /** Obtains the passphrase of an encrypted file and opens its key; fails if the passphrase is wrong. */
     @FunctionalInterface
-    interface Decryption {
+    public interface Decryption {
         KeyPair open(Path file, EncryptedSeed seed);
     }
 
@@ -66,21 +64,34 @@ public final class WalletFile {
             @Nullable KeyPair plain,
             @Nullable EncryptedSeed encrypted) {}
 
+    /** Creates a file that is not encrypted; it is either complete and on disk, or does not exist. */
     public static void create(Path file, KeyPair key) {
-        NewFile.write(file, plain(key), NewFile.PRIVATE);
+        write(file, plain(key));
     }
 
-    static void create(Path file, KeyPair key, char[] passphrase) {
-        NewFile.write(file, encrypted(key, passphrase), NewFile.PRIVATE);
+    /** @param passphrase from {@link Passphrase#forEncryption} */
+    public static void create(Path file, KeyPair key, char[] passphrase) {
+        write(file, encrypted(key, passphrase));
+    }
+
+    private static void write(Path file, byte[] content) {
+        try (Draft draft = Draft.beside(file)) {
+            PrivateFiles.write(draft.of(file), content);
+            draft.publish();
+        } catch (Draft.NameTaken e) {
+            throw new WalletException(Reason.EXISTS, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new WalletException(Reason.IO, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
+        }
     }
 
     /** Replaces the file, which then has this passphrase, or none. A crash leaves the old or the new file. */
-    static void replace(Path file, KeyPair key, Optional<char[]> passphrase) {
+    public static void replace(Path file, KeyPair key, Optional<char[]> passphrase) {
         try {
             PrivateFiles.rewriteForOwner(
                     file, passphrase.map(text -> encrypted(key, text)).orElseGet(() -> plain(key)));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
+            throw new WalletException(Reason.IO, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 
@@ -112,19 +123,21 @@ public final class WalletFile {
     }
 
     /** Whether the key needs a passphrase. */
-    static boolean isEncrypted(Path file) {
+    public static boolean isEncrypted(Path file) {
         return content(file).encrypted() != null;
     }
 
     /** The key of a wallet that is not encrypted. */
     public static KeyPair read(Path file) {
         return read(file, (wallet, seed) -> {
-            throw new CommandFailed(
-                    ExitCode.REFUSED, "'" + wallet + "' is encrypted, and this command cannot use its key");
+            throw new WalletException(
+                    Reason.PASSPHRASE,
+                    "'" + wallet + "' is encrypted, and its key cannot be used without the passphrase");
         });
     }
 
-    static KeyPair read(Path file, Decryption decryption) {
+    /** The key of any wallet. */
+    public static KeyPair read(Path file, Decryption decryption) {
         Content content = content(file);
         if (content.plain() != null) {
             return content.plain();
@@ -143,8 +156,8 @@ public final class WalletFile {
             if (!line.startsWith(MAGIC + " ")
                     && !line.startsWith(MAGIC_ENCRYPTED + " ")
                     && ANY_VERSION.matcher(line).matches()) {
-                throw new CommandFailed(
-                        ExitCode.REFUSED,
+                throw new WalletException(
+                        Reason.INVALID,
                         "wallet '" + file + "' has a newer format than " + MAGIC_ENCRYPTED
                                 + ", the last one that this version of kindling reads; use the version that created it");
             }
@@ -154,17 +167,18 @@ public final class WalletFile {
             requirePrivate(file);
             return line.startsWith(MAGIC_ENCRYPTED) ? parseEncrypted(file, line) : parse(file, line);
         } catch (TextFile.NotText e) {
-            throw new CommandFailed(
-                    ExitCode.REFUSED,
+            throw new WalletException(
+                    Reason.INVALID,
                     "'" + file + "' is not a wallet, or is damaged; restore it from a backup (" + e.getMessage() + ")",
                     e);
         } catch (NoSuchFileException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "wallet '" + file + "' does not exist; create it with: kindling wallet new " + ShellWord.of(file),
+            throw new WalletException(
+                    Reason.MISSING,
+                    "wallet '" + file + "' does not exist; create it with: kindling wallet new "
+                            + ShellQuoting.word(file.toString()),
                     e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+            throw new WalletException(Reason.IO, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
     }
 
@@ -185,15 +199,15 @@ public final class WalletFile {
             }
             return result;
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be locked: " + FileFailure.reason(e), e);
+            throw new WalletException(Reason.IO, "'" + file + "' cannot be locked: " + FileFailure.reason(e), e);
         }
     }
 
     private static void requirePrivate(Path file) {
         try {
-            SecretFile.requirePrivate(file);
+            PrivateFiles.requirePrivate(file);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.REFUSED, FileFailure.reason(e), e);
+            throw new WalletException(Reason.NOT_PRIVATE, FileFailure.reason(e), e);
         }
     }
 
@@ -227,9 +241,9 @@ public final class WalletFile {
         return new Content(key.publicKey(), key, null);
     }
 
-    private static CommandFailed invalid(Path file) {
-        return new CommandFailed(
-                ExitCode.REFUSED, "'" + file + "' is not a wallet, or is damaged; restore it from a backup");
+    private static WalletException invalid(Path file) {
+        return new WalletException(
+                Reason.INVALID, "'" + file + "' is not a wallet, or is damaged; restore it from a backup");
     }
 
     private static String checksum(String seed) {

@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.cli.key;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.crypto.KeyPair;
 

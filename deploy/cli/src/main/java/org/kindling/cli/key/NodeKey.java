@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.cli.key;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,21 +8,22 @@ import java.util.Optional;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.SecretFile;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 
 /** The node key of a peer, which can have a passphrase like a wallet. */
-final class NodeKey {
+public final class NodeKey {
     private NodeKey() {}
 
     /** Whether a user who names this path means a node key: {@code node.key}, or the data directory of a peer. */
-    static boolean isMeant(Path path) {
+    public static boolean isMeant(Path path) {
         return Files.isDirectory(path) || NodeKeyFile.isNamed(path);
     }
 
-    static Path file(Path path) {
+    public static Path file(Path path) {
         return Files.isDirectory(path) ? NodeKeyFile.in(path).path() : path;
     }
 
@@ -45,7 +46,7 @@ final class NodeKey {
     }
 
     /** Replaces the file, which then has this passphrase, or none. A crash leaves the old or the new file. */
-    static void replace(Path path, KeyPair key, Optional<char[]> passphrase) {
+    public static void replace(Path path, KeyPair key, Optional<char[]> passphrase) {
         try {
             new NodeKeyFile(path).replace(key, passphrase, new SecureRandom());
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package org.kindling.cli.wallet;
+package org.kindling.cli.key;
 
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.client.wallet.Passphrase;
 import org.kindling.protocol.Printable;
 
 /**
@@ -20,7 +21,7 @@ import org.kindling.protocol.Printable;
  * installed; it is also missing if standard output is redirected. So it is used only where there is no {@code stty}, as
  * on Windows.
  */
-final class Terminal {
+public final class Terminal {
     /** Prints one byte once the echo is off, then the typed line. The echo returns also after Ctrl-C. */
     private static final String READ_WITHOUT_ECHO = """
         saved=$(stty -g) || exit
@@ -45,7 +46,7 @@ final class Terminal {
      *
      * @param option names a file with the same answer
      */
-    static Terminal open(String why, String option) {
+    public static Terminal open(String why, String option) {
         // Other implementations, the default since Java 22, also exist without a terminal.
         System.setProperty("jdk.console", "java.base");
         Terminal terminal = new Terminal(System.console(), hasStty());
@@ -100,7 +101,7 @@ final class Terminal {
     }
 
     /** Reads a line that is shown; empty at the end of the input. */
-    Optional<String> line(String prompt) {
+    public Optional<String> line(String prompt) {
         try {
             if (!hasPendingLine()) {
                 show(prompt);
@@ -112,7 +113,7 @@ final class Terminal {
     }
 
     /** Whether more lines were pasted than were read. */
-    boolean hasPendingLine() {
+    public boolean hasPendingLine() {
         try {
             return System.in.available() > 0;
         } catch (IOException e) {

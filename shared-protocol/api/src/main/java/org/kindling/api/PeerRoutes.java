@@ -1,0 +1,143 @@
+package org.kindling.api;
+
+import static org.kindling.api.ApiRoute.change;
+import static org.kindling.api.ApiRoute.get;
+
+import org.kindling.api.ApiRoute.Method;
+import org.kindling.api.chain.BlocksAnswer;
+import org.kindling.api.chain.BranchesAnswer;
+import org.kindling.api.chain.CertificateAnswer;
+import org.kindling.api.chain.FinalityAnswer;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.event.PeerEvent;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.BlockAnswer;
+import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.MempoolAnswer;
+import org.kindling.api.ledger.StakeAnswer;
+import org.kindling.api.ledger.SubmitAllAnswer;
+import org.kindling.api.ledger.SubmitAllRequest;
+import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.api.ledger.SubmitRequest;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.link.BanRequest;
+import org.kindling.api.link.BansAnswer;
+import org.kindling.api.link.CapsuleAnswer;
+import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.api.link.KnownPeersAnswer;
+import org.kindling.api.link.ManualPeerAnswer;
+import org.kindling.api.link.ManualPeerRequest;
+import org.kindling.api.link.PeersAnswer;
+import org.kindling.api.member.ForecastAnswer;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.status.ActivityAnswer;
+import org.kindling.api.status.InstructionAnswer;
+import org.kindling.api.status.InstructionRequest;
+import org.kindling.api.status.MiningAnswer;
+import org.kindling.api.status.ProbeAnswer;
+import org.kindling.api.status.StatusAnswer;
+
+/** The routes of a peer's API. A peer of an earlier release answers 404 or 405 on those that it lacks. */
+public final class PeerRoutes {
+    public static final ApiRoute<Void, StatusAnswer> STATUS = get("/v1/status", StatusAnswer.class);
+
+    public static final ApiRoute<Void, NetworkAnswer> NETWORK = get("/v1/network", NetworkAnswer.class);
+
+    public static final ApiRoute<Void, ActivityAnswer> ACTIVITY = get("/v1/activity", ActivityAnswer.class);
+
+    public static final ApiRoute<Void, HeadAnswer> HEAD = get("/v1/head", HeadAnswer.class);
+
+    public static final ApiRoute<Void, BlocksAnswer> BLOCKS = get("/v1/blocks", BlocksAnswer.class, "from", "count");
+
+    /** By height on the best chain, or by id on any fork. */
+    public static final ApiRoute<Void, BlockAnswer> BLOCK = get("/v1/blocks/{ref}", BlockAnswer.class);
+
+    public static final ApiRoute<Void, BranchesAnswer> BRANCHES = get("/v1/branches", BranchesAnswer.class, "count");
+
+    public static final ApiRoute<Void, FinalityAnswer> FINALITY = get("/v1/finality", FinalityAnswer.class, "count");
+
+    public static final ApiRoute<Void, CertificateAnswer> CERTIFICATE =
+            get("/v1/finality/certificate", CertificateAnswer.class);
+
+    public static final ApiRoute<SubmitRequest, SubmitAnswer> SUBMIT =
+            change(Method.POST, "/v1/txs", SubmitRequest.class, SubmitAnswer.class);
+
+    /** The same operation as {@link #SUBMIT}, with an array as its body. */
+    public static final ApiRoute<SubmitAllRequest, SubmitAllAnswer> SUBMIT_ALL =
+            change(Method.POST, "/v1/txs", SubmitAllRequest.class, SubmitAllAnswer.class);
+
+    public static final ApiRoute<Void, TransactionAnswer> TRANSACTION = get("/v1/txs/{id}", TransactionAnswer.class);
+
+    public static final ApiRoute<Void, MempoolAnswer> MEMPOOL =
+            get("/v1/mempool", MempoolAnswer.class, "after", "count");
+
+    public static final ApiRoute<Void, AccountAnswer> ACCOUNT = get("/v1/accounts/{address}", AccountAnswer.class);
+
+    public static final ApiRoute<Void, HistoryAnswer> HISTORY =
+            get("/v1/accounts/{address}/history", HistoryAnswer.class, "kind", "since", "until", "before", "count");
+
+    public static final ApiRoute<Void, StakeAnswer> STAKE = get("/v1/stakes/{address}/{validator}", StakeAnswer.class);
+
+    public static final ApiRoute<Void, MembersAnswer> MEMBERS = get("/v1/members", MembersAnswer.class);
+
+    public static final ApiRoute<Void, MemberAnswer> MEMBER = get("/v1/members/{key}", MemberAnswer.class);
+
+    public static final ApiRoute<Void, ForecastAnswer> FORECAST =
+            get("/v1/members/{key}/forecast", ForecastAnswer.class, "role");
+
+    public static final ApiRoute<Void, PeersAnswer> PEERS = get("/v1/peers", PeersAnswer.class);
+
+    public static final ApiRoute<Void, KnownPeersAnswer> KNOWN_PEERS =
+            get("/v1/peers/known", KnownPeersAnswer.class, "count");
+
+    public static final ApiRoute<ManualPeerRequest, ManualPeerAnswer> ADD_PEER =
+            change(Method.POST, "/v1/peers", ManualPeerRequest.class, ManualPeerAnswer.class);
+
+    public static final ApiRoute<Void, ManualPeerAnswer> REMOVE_PEER =
+            change(Method.DELETE, "/v1/peers/{endpoint}", Void.class, ManualPeerAnswer.class);
+
+    public static final ApiRoute<Void, DiscoveryAnswer> DISCOVERY = get("/v1/discovery", DiscoveryAnswer.class);
+
+    public static final ApiRoute<Void, CapsuleAnswer> CAPSULE = get("/v1/capsule", CapsuleAnswer.class);
+
+    public static final ApiRoute<Void, byte[]> CAPSULE_FILE =
+            get("/v1/capsule/file", byte[].class).answering("application/octet-stream");
+
+    public static final ApiRoute<Void, BansAnswer> BANS = get("/v1/bans", BansAnswer.class);
+
+    public static final ApiRoute<BanRequest, BansAnswer> BAN =
+            change(Method.POST, "/v1/bans", BanRequest.class, BansAnswer.class);
+
+    public static final ApiRoute<Void, BansAnswer> UNBAN =
+            change(Method.DELETE, "/v1/bans/{whom}", Void.class, BansAnswer.class);
+
+    public static final ApiRoute<Void, MiningAnswer> START_MINING =
+            change(Method.POST, "/v1/mining", Void.class, MiningAnswer.class);
+
+    public static final ApiRoute<Void, MiningAnswer> STOP_MINING =
+            change(Method.DELETE, "/v1/mining", Void.class, MiningAnswer.class);
+
+    /** {@code mine}, {@code stop-mining}, {@code befriend} or {@code unfriend}, which peers of all releases know. */
+    public static final ApiRoute<InstructionRequest, InstructionAnswer> INSTRUCT =
+            change(Method.POST, "/v1/instructions/{name}", InstructionRequest.class, InstructionAnswer.class);
+
+    /** Server-sent events; the answer type is that of each event's data. */
+    public static final ApiRoute<Void, PeerEvent> EVENTS =
+            get("/v1/events", PeerEvent.class, "event").answering("text/event-stream");
+
+    public static final ApiRoute<Void, ProbeAnswer> LIVE = get("/livez", ProbeAnswer.class);
+
+    public static final ApiRoute<Void, ProbeAnswer> READY = get("/readyz", ProbeAnswer.class);
+
+    public static final ApiRoute<Void, String> METRICS =
+            get("/metrics", String.class).answering("text/plain");
+
+    public static final ApiRoute<Void, String> DESCRIPTION =
+            get("/openapi.yaml", String.class).answering("application/yaml");
+
+    public static final ApiRoute<Void, String> PAGE = get("/", String.class).answering("text/html");
+
+    private PeerRoutes() {}
+}

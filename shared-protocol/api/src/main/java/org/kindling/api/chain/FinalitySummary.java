@@ -1,0 +1,65 @@
+package org.kindling.api.chain;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.kindling.api.json.JsonName;
+import org.kindling.protocol.crypto.Hash;
+
+/**
+ * Which blocks are final, and whether further ones become final.
+ *
+ * @param words the state as a sentence
+ * @param votedLately share of the voting weight; more than two thirds make a block final
+ * @param reason of a stall; absent from earlier peers
+ * @param whenStalled of a stall; absent from earlier peers
+ * @param agreedHeight of a conflict: no block above it can be relied on; absent from earlier peers
+ */
+public record FinalitySummary(
+        State state,
+        String words,
+        @JsonName("final") Checkpoint finalised,
+        Checkpoint justified,
+        double votedLately,
+        Optional<StallReason> reason,
+        Optional<StallPolicy> whenStalled,
+        Optional<Long> agreedHeight) {
+    /** Progress of finality. */
+    public enum State {
+        /** The network has no validators. */
+        OFF,
+        WORKS,
+        /** The peer is catching up, or the chain pauses. */
+        WAITING,
+        STALLED,
+        /** Contradicting blocks are final. */
+        CONFLICT,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /** Why no further block becomes final. */
+    public enum StallReason {
+        /** The peer has no link, so it receives no votes. */
+        ISOLATED,
+        VALIDATORS_OFFLINE,
+        /** Enough validators are online again. */
+        RESUMING,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /** What ends a stall, besides the return of the validators. */
+    public enum StallPolicy {
+        /** Nothing. */
+        WAIT,
+        /** Their loss of weight. */
+        LEAK,
+        /** A decision of the operators. */
+        OPERATOR,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /** A slot that validators vote on, and the latest block at that slot. */
+    public record Checkpoint(long slot, Instant time, long height, Hash block) {}
+}

@@ -1,0 +1,5 @@
+/** Reads and writes records as JSON. */
+@NullMarked
+package org.kindling.api.json;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package org.kindling.api.ledger;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.protocol.crypto.Hash;
+
+/**
+ * A page of the history of an address, newest first.
+ *
+ * @param indexedTo the height up to which it is complete
+ * @param next the parameter {@code before} of the next page; absent on the last one, and from earlier peers
+ */
+public record HistoryAnswer(String address, long indexedTo, List<Line> lines, Optional<String> next) {
+    /** What has changed the balance. */
+    public enum Kind {
+        REWARD,
+        TRANSACTION,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /**
+     * One change of the balance. Earlier peers send none of the optional fields.
+     *
+     * @param id of the transaction, or of the block for a reward
+     * @param cursor its position in the chain, for the parameter {@code before}
+     * @param from the sender of a received payment
+     * @param reference as in {@link TransactionSummary}
+     * @param payment of a transaction that stores a reference: the payment it belongs to
+     * @param to the recipients of sent payments, each once
+     */
+    public record Line(
+            long height,
+            Optional<Instant> time,
+            Hash block,
+            Kind kind,
+            Hash id,
+            long sent,
+            long received,
+            Optional<String> cursor,
+            Optional<String> from,
+            Optional<String> reference,
+            Optional<Hash> payment,
+            Optional<List<String>> to) {}
+}

@@ -1,0 +1,52 @@
+package org.kindling.api.ledger;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.api.member.JoinSummary;
+import org.kindling.api.member.RoleChange;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+
+/** What a transaction does. */
+public sealed interface PayloadSummary {
+    /** Pays one or more addresses. */
+    record Transfer(List<Payment> payments) implements PayloadSummary {}
+
+    /** One payment of a transfer. */
+    record Payment(String to, long amount) {}
+
+    /**
+     * Stores data.
+     *
+     * @param payment if the data is a reference: the payment it belongs to
+     */
+    record Inscription(Optional<Hash> payment, String recordHex) implements PayloadSummary {}
+
+    /** Stores the hash of a document. */
+    record Notarisation(Hash notarised) implements PayloadSummary {}
+
+    /** Stakes units on a validator. */
+    record Stake(long staked, PublicKey validator) implements PayloadSummary {}
+
+    /** Takes units off a validator; they stay locked for a time. */
+    record Unstake(long unstaked, PublicKey validator) implements PayloadSummary {}
+
+    /**
+     * Returns unstaked units to the account.
+     *
+     * @param unstakedAt a height
+     */
+    record Withdrawal(long withdrawn, long unstakedAt, PublicKey validator) implements PayloadSummary {}
+
+    /** Declares validators permanently offline. */
+    record Recovery(List<PublicKey> goesOnWithout) implements PayloadSummary {}
+
+    /** Makes its sender a member. */
+    record Join(JoinSummary joined) implements PayloadSummary {}
+
+    /** Changes a role, removes a member or withdraws an invitation. */
+    record ChangeMember(RoleChange memberChange) implements PayloadSummary {}
+
+    /** A payload of a later release. */
+    record Unknown() implements PayloadSummary {}
+}

@@ -1,0 +1,77 @@
+package org.kindling.api.member;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.kindling.api.json.JsonInline;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NodeId;
+
+/**
+ * What the ledger and the peer know about the key of a member or of an invitation.
+ *
+ * @param address of its account; absent from earlier peers
+ * @param changes how often administrators have changed its role
+ * @param admitted of an invitation: how many members it has admitted
+ * @param withdrawn whether it is a withdrawn invitation
+ * @param presence absent in an open network, and from earlier peers
+ * @param provenance only in the list of members
+ */
+public record MemberAnswer(
+        PublicKey key,
+        NodeId node,
+        Optional<String> address,
+        RoleName role,
+        long changes,
+        long admitted,
+        boolean withdrawn,
+        @JsonInline Optional<Presence> presence,
+        @JsonInline Provenance provenance) {
+    /**
+     * Whether the peer of a key runs, as far as the answering peer can tell.
+     *
+     * @param countsAsValidator whether the ledger counts its turns or votes, or soon will
+     * @param voting whether it has voted for one of the latest checkpoints
+     * @param carrier node key of the peer that runs with this key as {@code --validator}
+     * @param carries the key with which the peer of this node key runs as {@code --validator}
+     * @param endpoint where its peer may be dialled
+     * @param lastSeen the latest link, vote or peer record
+     */
+    public record Presence(
+            boolean countsAsValidator,
+            Contact contact,
+            boolean voting,
+            Optional<PublicKey> carrier,
+            Optional<PublicKey> carries,
+            Optional<String> endpoint,
+            Optional<Instant> lastSeen) {}
+
+    /** How a peer is linked to the answering one, which counts as linked to itself. */
+    public enum Contact {
+        NOT_LINKED,
+        SYNCING,
+        SYNCED,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /**
+     * How and when a key first became a member.
+     *
+     * @param name on its invitation
+     */
+    public record Provenance(
+            Optional<Origin> origin, Optional<String> name, Optional<PublicKey> invitation, Optional<Instant> joined) {
+        public static final Provenance NONE =
+                new Provenance(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** How a key first became a member. */
+    public enum Origin {
+        FOUNDING_ADMIN,
+        FOUNDING_VALIDATOR,
+        INVITATION,
+        PROMOTION,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+}

@@ -1,6 +1,7 @@
 package org.kindling.cli;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -12,6 +13,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.slf4j.LoggerFactory;
 
 /**
  * Configures Logback: one line per event, to stderr. {@code KINDLING_LOG} sets the level of Kindling's own loggers.
@@ -20,16 +22,22 @@ import java.util.Locale;
  * a fifth of a tracker's start. A file named in {@code logback.configurationFile} takes precedence.
  */
 public final class Logging extends ContextAwareBase implements Configurator {
+    /** The system property that names a configuration file of Logback. */
+    static final String FILE = "logback.configurationFile";
+
+    /** Sets the level of Kindling's own loggers. */
+    static void setLevel(String level) {
+        ((Logger) LoggerFactory.getLogger("org.kindling")).setLevel(Level.toLevel(level));
+    }
 
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {
-        if (System.getProperty("logback.configurationFile") != null) {
+        if (System.getProperty(FILE) != null) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         loggers.addTurboFilter(new OpenFilesFilter());
         loggers.getLogger("ROOT").setLevel(Level.WARN);
         loggers.getLogger("ROOT").addAppender(stderr(loggers));
-        loggers.getLogger("org.kindling").setLevel(Level.INFO);
         // Kindling's own source logs failures of multicast DNS.
         loggers.getLogger("javax.jmdns").setLevel(Level.OFF);
         // Netty warns about connections that arrive during shutdown.

@@ -1,7 +1,5 @@
 package org.kindling.cli;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,36 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
-import org.kindling.cli.install.ManPagesCommand;
-import org.kindling.cli.install.ShareClassesCommand;
-import org.kindling.cli.lab.LabCommand;
 import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.lifecycle.ShutdownSignal;
-import org.kindling.cli.localnet.CompareCommand;
-import org.kindling.cli.localnet.DemoCommand;
-import org.kindling.cli.localnet.ShowCommand;
-import org.kindling.cli.localnet.UpCommand;
-import org.kindling.cli.member.InviteCommand;
-import org.kindling.cli.member.MemberCommand;
-import org.kindling.cli.network.NetworkCommand;
-import org.kindling.cli.peer.BackupCommand;
-import org.kindling.cli.peer.BlockCommand;
-import org.kindling.cli.peer.CapsuleCommand;
-import org.kindling.cli.peer.DoctorCommand;
-import org.kindling.cli.peer.PeerCommand;
-import org.kindling.cli.peer.PeersCommand;
-import org.kindling.cli.peer.StatusCommand;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Redaction;
-import org.kindling.cli.tracker.TrackerCommand;
-import org.kindling.cli.wallet.TxCommand;
-import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.protocol.crypto.NativeTls;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -64,39 +40,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "Exit codes: 0 ok, 1 failed, 2 usage, 3 not ready or timed out, 4 refused, 5 verification failed."
         })
 public final class Main {
-    private static final List<Class<?>> COMMANDS = List.of(
-            DemoCommand.class,
-            ShowCommand.class,
-            CompareCommand.class,
-            UpCommand.class,
-            TrackerCommand.class,
-            PeerCommand.class,
-            StopCommand.class,
-            NetworkCommand.class,
-            WalletCommand.class,
-            StatusCommand.class,
-            DoctorCommand.class,
-            PeersCommand.class,
-            BlockCommand.class,
-            TxCommand.class,
-            CapsuleCommand.class,
-            InviteCommand.class,
-            MemberCommand.class,
-            BackupCommand.class,
-            HelpCommand.class,
-            OptionsCommand.class,
-            LabCommand.class);
-
-    /** Listed after all others. */
-    private static final List<Class<?>> LAST_COMMANDS =
-            List.of(CompletionCommand.class, VersionCommand.class, ManPagesCommand.class, ShareClassesCommand.class);
-
     /** On Linux, a link to what stdout is connected to. */
     private static final Path STDOUT = Path.of("/proc/self/fd/1");
-
-    /** Long-running commands, by name. */
-    private static final Map<String, Class<?>> SERVICES =
-            Map.of("peer", PeerCommand.class, "tracker", TrackerCommand.class);
 
     private Main() {}
 
@@ -134,33 +79,28 @@ public final class Main {
     private static int run(String[] args) {
         Failures.expect(List.of(args));
         try {
-            return commandLine(args).execute(args);
+            return commandLineFor(List.of(args)).execute(args);
         } catch (RuntimeException | VirtualMachineError | LinkageError | AssertionError thrown) {
             return Failures.ofProcess(thrown, List.of(args));
         }
     }
 
-    /**
-     * Builds only the command that runs, if it is a service. Rationale: building all commands takes an eighth of its
-     * start.
-     */
-    private static CommandLine commandLine(String[] args) {
-        Class<?> service = args.length == 0 ? null : SERVICES.get(args[0]);
-        return service == null ? commandLine() : commandLine(List.of(service));
-    }
-
-    public static CommandLine commandLine() {
-        List<Class<?>> commands = new ArrayList<>(COMMANDS);
-        ServiceLoader.load(OptionalCommand.class).stream()
-                .map(ServiceLoader.Provider::type)
-                .forEach(commands::add);
-        commands.addAll(LAST_COMMANDS);
-        return commandLine(commands);
-    }
-
-    private static CommandLine commandLine(List<Class<?>> commands) {
+    /** With only the commands that these arguments need. */
+    static CommandLine commandLineFor(List<String> arguments) {
         CommandLine commandLine = new CommandLine(new Main());
-        commands.forEach(commandLine::addSubcommand);
+        CommandTree.addFor(commandLine, arguments);
+        return configured(commandLine);
+    }
+
+    /** With all commands. */
+    public static CommandLine commandLine() {
+        CommandLine commandLine = new CommandLine(new Main());
+        CommandTree.addAll(commandLine);
+        return configured(commandLine);
+    }
+
+    /** Picocli applies these settings to the subcommands that are present. */
+    private static CommandLine configured(CommandLine commandLine) {
         commandLine.setDefaultValueProvider(Settings.ofThisProcess());
         Arguments arguments = new Arguments();
         commandLine.setExpandAtFiles(false).getCommandSpec().preprocessor(arguments);
@@ -190,9 +130,13 @@ public final class Main {
         warnings.addAll(settings.storedWarnings(command.getCommandSpec()));
         warnings.forEach(warning -> root.getErr().println(Redaction.of("kindling: warning: " + warning)));
         boolean isService = parsed.hasSubcommand()
-                && SERVICES.containsKey(parsed.subcommand().commandSpec().name());
-        Level level = settings.logLevel().map(Level::toLevel).orElse(isService ? Level.INFO : Level.WARN);
-        ((Logger) LoggerFactory.getLogger("org.kindling")).setLevel(level);
+                && TopCommand.named(parsed.subcommand().commandSpec().name())
+                        .filter(TopCommand::isService)
+                        .isPresent();
+        // Setting a level starts Logback. Most commands log nothing, and 'warn' is the level that it starts with.
+        if (isService || settings.logLevel().isPresent() || System.getProperty(Logging.FILE) != null) {
+            Logging.setLevel(settings.logLevel().orElse(isService ? "info" : "warn"));
+        }
         return new CommandLine.RunLast().execute(parsed);
     }
 

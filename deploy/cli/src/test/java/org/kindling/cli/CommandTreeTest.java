@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,6 +160,40 @@ final class CommandTreeTest {
     }
 
     @Test
+    void theCommandsBuiltForALineAnswerLikeTheWholeTree(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("arguments"), "send --help");
+        List<String> lines = new ArrayList<>(List.of(
+                "--version", "-h wallet send", "wallet -h send", "wallet @" + file, "network go-on -h", "help -h"));
+        for (CommandSpec command : commands()) {
+            String name = command.qualifiedName().replaceFirst("^kindling", "");
+            lines.addAll(List.of(name + " --help", "help" + name, name + " --no-such-option"));
+            if (!command.subcommands().isEmpty()) {
+                lines.addAll(List.of(name + " sttus", name + " lst", "help" + name + " sned"));
+            }
+        }
+        lines.addAll(List.of("", "wallet", "wallet send", "wallet address " + folder.resolve("none")));
+        CommandLine whole = commandLine();
+
+        for (String line : lines) {
+            CommandLine part =
+                    Main.commandLineFor(words(line)).setDefaultValueProvider(new Settings(Map.of(), new Properties()));
+
+            assertThat(output(part, line)).as("kindling %s", line).isEqualTo(output(whole, line));
+        }
+    }
+
+    @Test
+    void onlyTheNamedCommandIsBuilt() {
+        CommandLine kindling = Main.commandLineFor(words("wallet send --help"));
+
+        assertThat(kindling.getSubcommands()).containsOnlyKeys("wallet");
+        assertThat(kindling.getSubcommands().get("wallet").getSubcommands()).containsOnlyKeys("send");
+        assertThat(commandLine().getSubcommands().keySet())
+                .containsExactlyElementsOf(
+                        Stream.of(TopCommand.values()).map(TopCommand::word).toList());
+    }
+
+    @Test
     void helpListsEachCommandOnceUnderItsTask() {
         String help = CommandOutput.by("--help").out();
 
@@ -214,17 +249,23 @@ final class CommandTreeTest {
         }
     }
 
-    private static void assertFailsWithJson(CommandLine kindling, String line) throws Exception {
+    private static CommandOutput output(CommandLine kindling, String line) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = kindling.setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(words(line).toArray(String[]::new));
 
-        JsonNode failure = new CommandOutput(exitCode, out.toString(), err.toString()).failure();
-        assertThat(failure.path("exitCode").asInt()).as(line).isPositive().isEqualTo(exitCode);
+        return new CommandOutput(exitCode, out.toString(), err.toString());
+    }
+
+    private static void assertFailsWithJson(CommandLine kindling, String line) throws Exception {
+        CommandOutput output = output(kindling, line);
+
+        JsonNode failure = output.failure();
+        assertThat(failure.path("exitCode").asInt()).as(line).isPositive().isEqualTo(output.exitCode());
         assertThat(failure.path("reason").asText()).as(line).isNotEmpty().isNotEqualTo("internal-error");
-        assertThat(out.toString()).as(line).isEmpty();
+        assertThat(output.out()).as(line).isEmpty();
     }
 
     /** The command tree without environment variables and settings file. */

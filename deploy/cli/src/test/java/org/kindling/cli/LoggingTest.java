@@ -18,14 +18,14 @@ import org.slf4j.LoggerFactory;
 
 final class LoggingTest {
     @Test
-    void logsOwnInfoAndForeignWarningsToStderr() {
+    void logsWarningsToStderr() {
         LoggerContext loggers = new LoggerContext();
 
         ExecutionStatus status = new Logging().configure(loggers);
 
         assertThat(status).isEqualTo(ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY);
         assertThat(loggers.getLogger("org.kindling.tracker.http").getEffectiveLevel())
-                .isEqualTo(Level.INFO);
+                .isEqualTo(Level.WARN);
         assertThat(loggers.getLogger("io.vertx.core").getEffectiveLevel()).isEqualTo(Level.WARN);
         assertThat(loggers.getLogger("javax.jmdns").getEffectiveLevel()).isEqualTo(Level.OFF);
         assertThat(loggers.getLogger("ROOT").getAppender("stderr"))

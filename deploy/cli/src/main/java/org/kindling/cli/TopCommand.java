@@ -1,0 +1,123 @@
+package org.kindling.cli;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.kindling.cli.bench.BenchCommand;
+import org.kindling.cli.install.ManPagesCommand;
+import org.kindling.cli.install.ShareClassesCommand;
+import org.kindling.cli.lab.LabCommand;
+import org.kindling.cli.localnet.CompareCommand;
+import org.kindling.cli.localnet.DemoCommand;
+import org.kindling.cli.localnet.ShowCommand;
+import org.kindling.cli.localnet.UpCommand;
+import org.kindling.cli.member.InviteCommand;
+import org.kindling.cli.member.MemberCommand;
+import org.kindling.cli.network.NetworkCommand;
+import org.kindling.cli.peer.BackupCommand;
+import org.kindling.cli.peer.BlockCommand;
+import org.kindling.cli.peer.CapsuleCommand;
+import org.kindling.cli.peer.DoctorCommand;
+import org.kindling.cli.peer.PeerCommand;
+import org.kindling.cli.peer.PeersCommand;
+import org.kindling.cli.peer.StatusCommand;
+import org.kindling.cli.tracker.TrackerCommand;
+import org.kindling.cli.wallet.TxCommand;
+import org.kindling.cli.wallet.WalletCommand;
+
+/** The commands directly below {@code kindling}, in the order of their list. A class is loaded when it is asked for. */
+enum TopCommand {
+    DEMO,
+    SHOW,
+    COMPARE,
+    UP,
+    TRACKER,
+    PEER,
+    STOP,
+    NETWORK,
+    WALLET,
+    STATUS,
+    DOCTOR,
+    PEERS,
+    BLOCK,
+    TX,
+    CAPSULE,
+    INVITE,
+    MEMBER,
+    BACKUP,
+    HELP,
+    OPTIONS,
+    LAB,
+    BENCH,
+    COMPLETION,
+    VERSION,
+    MAN_PAGES,
+    SHARE_CLASSES;
+
+    /** In a jar that an installation may leave out. */
+    private static final String BENCH_CLASS = "org.kindling.cli.bench.BenchCommand";
+
+    static List<TopCommand> installed() {
+        return Arrays.stream(values()).filter(TopCommand::isInstalled).toList();
+    }
+
+    static Optional<TopCommand> named(String word) {
+        for (TopCommand command : values()) {
+            if (command.word().equals(word) && command.isInstalled()) {
+                return Optional.of(command);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The name on the command line. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    Class<?> type() {
+        return switch (this) {
+            case DEMO -> DemoCommand.class;
+            case SHOW -> ShowCommand.class;
+            case COMPARE -> CompareCommand.class;
+            case UP -> UpCommand.class;
+            case TRACKER -> TrackerCommand.class;
+            case PEER -> PeerCommand.class;
+            case STOP -> StopCommand.class;
+            case NETWORK -> NetworkCommand.class;
+            case WALLET -> WalletCommand.class;
+            case STATUS -> StatusCommand.class;
+            case DOCTOR -> DoctorCommand.class;
+            case PEERS -> PeersCommand.class;
+            case BLOCK -> BlockCommand.class;
+            case TX -> TxCommand.class;
+            case CAPSULE -> CapsuleCommand.class;
+            case INVITE -> InviteCommand.class;
+            case MEMBER -> MemberCommand.class;
+            case BACKUP -> BackupCommand.class;
+            case HELP -> HelpCommand.class;
+            case OPTIONS -> OptionsCommand.class;
+            case LAB -> LabCommand.class;
+            case BENCH -> BenchCommand.class;
+            case COMPLETION -> CompletionCommand.class;
+            case VERSION -> VersionCommand.class;
+            case MAN_PAGES -> ManPagesCommand.class;
+            case SHARE_CLASSES -> ShareClassesCommand.class;
+        };
+    }
+
+    /** Whether it runs until it is stopped, and logs its work. */
+    boolean isService() {
+        return this == PEER || this == TRACKER;
+    }
+
+    /** Whether it reads the options of the other commands. */
+    boolean readsAllCommands() {
+        return this == OPTIONS || this == COMPLETION || this == MAN_PAGES;
+    }
+
+    private boolean isInstalled() {
+        return this != BENCH || Class.forName(TopCommand.class.getModule(), BENCH_CLASS) != null;
+    }
+}

@@ -1,4 +1,4 @@
-/** The peers of each network: leases, samples of them, and which peers were reached. Performs no input or output. */
+/** The rules and limits of the directory of peers. Neither it nor its subpackages perform input or output. */
 @NullMarked
 package org.kindling.tracker.directory;
 

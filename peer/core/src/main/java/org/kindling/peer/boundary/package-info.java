@@ -1,4 +1,4 @@
-/** The interface between a peer and its runtime: events in, actions out, facts reported. */
+/** The interface between a peer and its runtime: its view, instructions, facts and limits. */
 @NullMarked
 package org.kindling.peer.boundary;
 

@@ -9,6 +9,7 @@ import org.kindling.peer.core.chain.tree.BlockNode;
 import org.kindling.peer.core.chain.tree.BlockTree;
 import org.kindling.peer.core.chain.tree.ChainIndex;
 import org.kindling.peer.core.consensus.HeaderRules;
+import org.kindling.peer.core.consensus.rules.ConsensusRules;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
@@ -30,7 +31,7 @@ record ChainComponents(
     /** @param frozenMax height up to which frozen blocks are used */
     static ChainComponents atGenesis(NetworkSpec spec, Limits.Chain limits, Archive archive, long frozenMax) {
         Genesis genesis = Genesis.of(spec);
-        HeaderRules rules = HeaderRules.of(spec);
+        HeaderRules rules = ConsensusRules.of(spec);
         BlockNode root = new BlockNode(
                 genesis.block().header(), null, rules.weight(genesis.block().header()));
         BlockTree tree = new BlockTree(root, archive.frozen(), frozenMax, limits);

@@ -13,6 +13,7 @@ import org.kindling.peer.core.chain.body.CheckBody;
 import org.kindling.peer.core.chain.body.Unverified;
 import org.kindling.peer.core.consensus.CommonRules;
 import org.kindling.peer.core.consensus.HeaderRules;
+import org.kindling.peer.core.consensus.rules.ConsensusRules;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -40,7 +41,7 @@ public final class ImportedChain {
     /** Begins at genesis. */
     public ImportedChain(NetworkSpec spec) {
         this.spec = spec;
-        this.rules = HeaderRules.of(spec);
+        this.rules = ConsensusRules.of(spec);
         this.replay = StateReplay.atGenesis(spec);
         this.last = Genesis.of(spec).block().header();
         this.work = rules.weight(last);

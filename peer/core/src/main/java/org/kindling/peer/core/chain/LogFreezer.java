@@ -14,6 +14,7 @@ import org.kindling.peer.boundary.FrozenBlock;
 import org.kindling.peer.boundary.FrozenChain;
 import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.peer.core.consensus.HeaderRules;
+import org.kindling.peer.core.consensus.rules.ConsensusRules;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -62,7 +63,7 @@ public final class LogFreezer {
      */
     public LogFreezer(NetworkSpec spec, FrozenChain frozen, Optional<Checkpoint> lastFinal) {
         this.spec = spec;
-        this.rules = HeaderRules.of(spec);
+        this.rules = ConsensusRules.of(spec);
         this.frozen = frozen;
         this.lastFinal = lastFinal;
         BlockHeader genesis = Genesis.of(spec).block().header();

@@ -4,28 +4,11 @@ import java.math.BigInteger;
 import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
-import org.kindling.peer.core.consensus.pow.WorkRules;
-import org.kindling.peer.core.consensus.stake.StakeRules;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.BlockHeader;
-import org.kindling.protocol.ledger.NetworkSpec;
 
 /** Header rules of one kind of consensus, in addition to {@link CommonRules}. */
 public interface HeaderRules {
-    static HeaderRules of(NetworkSpec spec) {
-        return spec.rules().fold(new NetworkSpec.Rules.Cases<>() {
-            @Override
-            public HeaderRules proofOfWork(NetworkSpec.Rules.ProofOfWork rules) {
-                return new WorkRules(spec);
-            }
-
-            @Override
-            public HeaderRules stake(NetworkSpec.Rules.Stake rules) {
-                return new StakeRules(spec);
-            }
-        });
-    }
-
     /** The fault of a header as child of this parent, cheapest check first; empty if there is none. */
     Optional<Fault> fault(BlockHeader header, BlockHeader parent);
 

@@ -51,8 +51,6 @@ import org.kindling.protocol.identity.PeerRecord;
  * outage must find the other peers still dialling.
  */
 public final class Discovery {
-    /** Limit for simultaneous probes, which only test the statements of trackers; dials for links do not count. */
-    public static final int PROBES_MAX = 16;
 
     private static final String UNKNOWN_SOURCE = "strangers";
     private static final int ANY_PORT = 1;

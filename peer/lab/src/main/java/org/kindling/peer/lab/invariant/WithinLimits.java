@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.discovery.audit.TrackerProbes;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 
@@ -34,7 +34,7 @@ final class WithinLimits implements Invariant {
                 + STALE_TIP_LINK
                 + peer.plan().doors().size();
         int outboundMax =
-                settledMax + Math.max(discovery.dialsAtOnce(), discovery.repairDials()) + Discovery.PROBES_MAX;
+                settledMax + Math.max(discovery.dialsAtOnce(), discovery.repairDials()) + TrackerProbes.PROBES_MAX;
         PeerView view = peer.view().orElseThrow();
         int settled = (int) view.links().stream()
                 .filter(link -> link.direction() == Direction.OUTBOUND)

@@ -16,6 +16,7 @@ import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.peer.core.consensus.HeaderRules;
 import org.kindling.peer.core.consensus.pow.Retarget;
 import org.kindling.peer.core.consensus.pow.WorkNetwork;
+import org.kindling.peer.core.consensus.rules.ConsensusRules;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Bytes;
@@ -55,7 +56,7 @@ public final class LongChain {
         this.blocks = blocks;
         this.spec = spec(blocks);
         this.transition = new StateTransition(spec);
-        this.rules = HeaderRules.of(spec);
+        this.rules = ConsensusRules.of(spec);
         this.retarget = WorkNetwork.retarget(spec);
         Genesis genesis = Genesis.of(spec);
         this.tip = genesis.block().header();

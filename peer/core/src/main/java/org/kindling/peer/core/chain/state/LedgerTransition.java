@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.kindling.peer.core.consensus.HeaderRules;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.consensus.rules.ConsensusRules;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -109,7 +110,7 @@ public final class LedgerTransition {
 
     public LedgerTransition(NetworkSpec spec) {
         this.spec = spec;
-        this.rules = HeaderRules.of(spec);
+        this.rules = ConsensusRules.of(spec);
         this.accounts = new StateTransition(spec);
         this.issuance = new Issuance(spec);
         this.rewards = new VoteRewards(spec);

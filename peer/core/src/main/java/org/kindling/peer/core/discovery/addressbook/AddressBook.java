@@ -14,8 +14,6 @@ import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.SavedAddressBook;
 import org.kindling.peer.boundary.SavedPeer;
 import org.kindling.peer.core.discovery.RandomChoices;
-import org.kindling.peer.core.discovery.dial.DialPlan;
-import org.kindling.peer.core.discovery.dial.FeelerSchedule;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
@@ -30,7 +28,7 @@ import org.kindling.protocol.identity.PeerRecord;
  * this peer</em> at that very address; an inbound link proves nothing about the address that the other peer claims.
  * Each state has a table of buckets with a fixed number of slots ({@link AddressTables}); a contact without a slot is
  * not remembered. Contacts to dial are drawn at random, network groups first ({@link PeerSelector}). The book survives
- * a restart ({@link BookSaver}). Manual contacts, named by the operator or a capsule, need no slot; their number is
+ * a restart ({@link SavedContacts}). Manual contacts, named by the operator or a capsule, need no slot; their number is
  * bounded instead.
  *
  * <p>Rationale: an attacker that controls all linked peers controls this peer's view of the ledger (eclipse attack).
@@ -43,13 +41,13 @@ import org.kindling.protocol.identity.PeerRecord;
  *   <li>Random selection: no preference for the latest contacts, which an attacker could supply ({@link PeerSelector},
  *       {@link GroupSampler}).
  *   <li>Test before evict: a tried contact is dialled before another one gets its slot ({@link AddressTables#failed}).
- *   <li>Feeler connections: new contacts are tested while no links are needed ({@link FeelerSchedule}).
+ *   <li>Feeler connections: new contacts are tested while no links are needed ({@code FeelerSchedule}).
  *   <li>Anchor connections: the last good outbound links are dialled first after a restart ({@link PeerSelector}).
  *   <li>More buckets: {@code Limits.Discovery}, with a share for each source and each group ({@link BucketHash}).
- *   <li>More outbound links: twelve to sixteen, in different groups where possible ({@link DialPlan}).
+ *   <li>More outbound links: twelve to sixteen, in different groups where possible ({@code DialPlan}).
  *   <li>No or bounded unsolicited addresses: one source fills only its own buckets ({@link BucketHash#newBucket}).
  *   <li>Diverse incoming links: {@code session.Seats}.
- *   <li>Anomaly detection: after a collapse of links the replacements come from the book ({@link DialPlan}).
+ *   <li>Anomaly detection: after a collapse of links the replacements come from the book ({@code DialPlan}).
  * </ol>
  *
  * <p>Expired records are not passed on, but their addresses are still dialled. The book never contains this peer.
@@ -375,7 +373,7 @@ public final class AddressBook {
 
     /** The part of the book to save. */
     public SavedAddressBook toSave() {
-        return BookSaver.select(secret, limits.rememberedMax(), identified.values(), addressTables::isTried);
+        return SavedContacts.select(secret, limits.rememberedMax(), identified.values(), addressTables::isTried);
     }
 
     void saved() {

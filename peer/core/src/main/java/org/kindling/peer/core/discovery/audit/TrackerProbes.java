@@ -16,7 +16,6 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.TrackerFault.Kind;
-import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.RandomChoices;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.Contact;
@@ -45,12 +44,15 @@ import org.kindling.protocol.identity.PeerRecord;
  * private network or on this machine the tracker must be in the same realm, by the IP address in its URL if there is
  * one. No result counts before any dial of this peer was answered, because until then the fault may be on this side.
  *
- * <p><b>Limits.</b> At most {@link Discovery#PROBES_MAX} probes run at once; further ones are dropped. A host is probed
+ * <p><b>Limits.</b> At most {@link #PROBES_MAX} probes run at once; further ones are dropped. A host is probed
  * once in {@link #HOST_MILLIS}, and at most {@link #HOSTS_MAX} hosts in that time, whatever trackers and node ids name
  * them. Rationale: a tracker can sign any number of new identities at the address of a victim and send them to all
  * peers. On the local machine, where many peers share one host, each port counts as a host.
  */
-final class TrackerProbes {
+public final class TrackerProbes {
+    /** Limit for simultaneous probes, which only test the statements of trackers; dials for links do not count. */
+    public static final int PROBES_MAX = 16;
+
     static final int HOSTS_MAX = 512;
     static final long HOST_MILLIS = 600_000;
     private static final int SAMPLE_SIZE = 8;
@@ -66,7 +68,7 @@ final class TrackerProbes {
     private final List<Sample> samples = new ArrayList<>();
     private final List<Probe> planned = new ArrayList<>();
     private final Map<LinkId, Probe> pending = new LinkedHashMap<>();
-    private final Map<LinkId, Probe> answered = new BoundedMap<>(Discovery.PROBES_MAX);
+    private final Map<LinkId, Probe> answered = new BoundedMap<>(PROBES_MAX);
     private final Map<String, Long> probedAt = new LinkedHashMap<>();
     private final Map<Claim, Results> results = new LinkedHashMap<>();
     private boolean hasAnyDialSucceeded;
@@ -273,7 +275,7 @@ final class TrackerProbes {
 
     /** Plans a probe for the next {@link #wake} if the limits allow it. */
     void plan(Probe probe, long nowMillis) {
-        if (planned.size() + pending.size() < Discovery.PROBES_MAX
+        if (planned.size() + pending.size() < PROBES_MAX
                 && reserveHost(probe.door().endpoint(), nowMillis)) {
             planned.add(probe);
         }

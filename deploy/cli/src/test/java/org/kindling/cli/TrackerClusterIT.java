@@ -153,7 +153,7 @@ final class TrackerClusterIT {
         assertThat(shared.interrupt().exitCode()).isZero();
 
         assertThat(Files.readString(singleClasses))
-                .contains("org.kindling.tracker.directory.Directory ")
+                .contains("org.kindling.tracker.directory.service.Directory ")
                 .doesNotContain("com.hazelcast");
         assertThat(Files.readString(clusterClasses)).contains("com.hazelcast.core.Hazelcast ");
     }

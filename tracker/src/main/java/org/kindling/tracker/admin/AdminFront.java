@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
-import org.kindling.tracker.directory.Directory;
+import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.gate.HostNames;
 
 /**

@@ -22,10 +22,10 @@ import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
-import org.kindling.tracker.directory.Directory;
-import org.kindling.tracker.directory.NetworkCoverage;
 import org.kindling.tracker.directory.ServedNetworks;
 import org.kindling.tracker.directory.ServedNetworks.Choice;
+import org.kindling.tracker.directory.service.Directory;
+import org.kindling.tracker.directory.service.NetworkCoverage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.tracker.cluster.ClusterMember.Entry;
 import org.kindling.tracker.cluster.ClusterMember.Kind;
 import org.kindling.tracker.cluster.ReplicaBatchCodec.ReplicaBatch;
-import org.kindling.tracker.directory.Directory;
-import org.kindling.tracker.directory.PendingUpdates;
-import org.kindling.tracker.directory.RecordUpdate;
 import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.directory.lease.RecordUpdate;
+import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.directory.swarm.AddressOnlyUpdate;
+import org.kindling.tracker.directory.swarm.PendingUpdates;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

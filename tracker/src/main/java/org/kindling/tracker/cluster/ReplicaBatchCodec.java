@@ -12,8 +12,8 @@ import org.kindling.protocol.bittorrent.PeerId;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.identity.PeerRecord;
-import org.kindling.tracker.directory.RecordUpdate;
 import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.directory.lease.RecordUpdate;
 import org.kindling.tracker.directory.swarm.AddressOnlyUpdate;
 
 /**

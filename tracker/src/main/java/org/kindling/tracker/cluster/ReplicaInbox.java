@@ -14,9 +14,9 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.tracker.cluster.ClusterMeters.Refused;
 import org.kindling.tracker.cluster.ReplicaBatchCodec.ReplicaBatch;
-import org.kindling.tracker.directory.Directory;
-import org.kindling.tracker.directory.RecordUpdate;
 import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.directory.lease.RecordUpdate;
+import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.directory.swarm.AddressOnlyUpdate;
 
 /**

@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.identity.IpAddress;
-import org.kindling.tracker.directory.HashMixer;
+import org.kindling.tracker.directory.lease.HashMixer;
 
 /**
  * Notices that nearly all announces arrive from one address although many clients send them, as through a reverse proxy

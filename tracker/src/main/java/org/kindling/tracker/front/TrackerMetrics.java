@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.bittorrent.PeerId;
-import org.kindling.tracker.directory.AnnounceRejection;
-import org.kindling.tracker.directory.DirectoryCounts;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
+import org.kindling.tracker.directory.lease.DirectoryCounts;
 
 /**
  * Counts events once, for the Prometheus metrics and for the statistics.

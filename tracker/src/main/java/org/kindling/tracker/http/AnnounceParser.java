@@ -7,7 +7,7 @@ import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.AnnounceJson;
 import org.kindling.protocol.announce.AnnounceRefusal;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.tracker.directory.VerifiedAnnounce;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 
 /** Parses the body of an announce and verifies its signature. Stateless and thread-safe. */
 final class AnnounceParser {

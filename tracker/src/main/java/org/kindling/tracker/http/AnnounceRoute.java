@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.kindling.protocol.announce.AnnounceJson;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.VerifiedAnnounce;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 import org.kindling.tracker.http.AnnounceParser.Admission;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

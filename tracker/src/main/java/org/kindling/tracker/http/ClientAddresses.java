@@ -9,7 +9,7 @@ import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.RemoteAddress;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.VerifiedAnnounce;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 import org.kindling.tracker.front.SharedAddress;
 import org.kindling.tracker.front.TrustedProxies;
 import org.slf4j.Logger;

@@ -7,7 +7,7 @@ import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.VerifiedAnnounce;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 
 /**
  * Checks whether a peer that announced is reachable: opens a connection to it and closes it at once.

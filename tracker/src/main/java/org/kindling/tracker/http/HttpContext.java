@@ -3,7 +3,7 @@ package org.kindling.tracker.http;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.kindling.tracker.directory.Directory;
+import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.front.TrackerMetrics;
 import org.kindling.tracker.tls.RenewedCertificate;
 

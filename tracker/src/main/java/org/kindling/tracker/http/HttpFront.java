@@ -28,7 +28,7 @@ import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.StandardHeaders;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.tracker.directory.Directory;
+import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.front.TokenBuckets;
 import org.kindling.tracker.front.TrackerMetrics;
 import org.kindling.tracker.front.TrackerStats;

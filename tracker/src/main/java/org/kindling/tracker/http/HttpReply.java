@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import org.kindling.protocol.announce.AnnounceJson;
 import org.kindling.protocol.announce.AnnounceRefusal;
-import org.kindling.tracker.directory.AnnounceOutcome;
-import org.kindling.tracker.directory.AnnounceRejection;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
+import org.kindling.tracker.directory.service.AnnounceOutcome;
 import org.kindling.tracker.front.TrackerMetrics;
 
 /** Writes responses, with headers that prevent caching and content sniffing. */

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.Page;
-import org.kindling.tracker.directory.DirectoryCounts;
+import org.kindling.tracker.directory.lease.DirectoryCounts;
 import org.kindling.tracker.front.TrackerActivity;
 import org.kindling.tracker.front.TrackerStats;
 

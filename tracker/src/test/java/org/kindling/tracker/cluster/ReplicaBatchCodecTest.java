@@ -20,8 +20,8 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.tracker.cluster.ReplicaBatchCodec.ReplicaBatch;
-import org.kindling.tracker.directory.RecordUpdate;
 import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.directory.lease.RecordUpdate;
 import org.kindling.tracker.directory.swarm.AddressOnlyUpdate;
 
 final class ReplicaBatchCodecTest {

@@ -17,10 +17,10 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.tracker.FutureResult;
-import org.kindling.tracker.directory.Directory;
 import org.kindling.tracker.directory.DirectoryLimits;
 import org.kindling.tracker.directory.GroupRule;
-import org.kindling.tracker.directory.ReplySigner;
+import org.kindling.tracker.directory.lease.ReplySigner;
+import org.kindling.tracker.directory.service.Directory;
 
 final class ReplicaInboxTest {
     private static final ClusterLimits LIMITS = ClusterLimits.standard();

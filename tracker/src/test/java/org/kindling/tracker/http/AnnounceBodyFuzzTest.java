@@ -13,12 +13,12 @@ import org.kindling.protocol.announce.AnnounceRefusal;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.tracker.directory.AnnounceOutcome;
-import org.kindling.tracker.directory.Directory;
 import org.kindling.tracker.directory.DirectoryLimits;
 import org.kindling.tracker.directory.GroupRule;
-import org.kindling.tracker.directory.ReplySigner;
 import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.directory.lease.ReplySigner;
+import org.kindling.tracker.directory.service.AnnounceOutcome;
+import org.kindling.tracker.directory.service.Directory;
 
 /** Processes the bytes of an announce from the request body to the bytes of the reply. */
 class AnnounceBodyFuzzTest {

@@ -17,7 +17,7 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.VerifiedAnnounce;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 
 final class DialBackTest {
     private static final SeenHost STRANGER = new SeenHost(Bytes.fromHex("5db8d822"));

@@ -26,11 +26,11 @@ import org.kindling.protocol.bittorrent.UdpRequest;
 import org.kindling.protocol.bittorrent.UdpRequests;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.tracker.directory.Directory;
 import org.kindling.tracker.directory.DirectoryLimits;
 import org.kindling.tracker.directory.GroupRule;
-import org.kindling.tracker.directory.ReplySigner;
 import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.directory.lease.ReplySigner;
+import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.front.Rate;
 import org.kindling.tracker.front.TrackerMetrics;
 

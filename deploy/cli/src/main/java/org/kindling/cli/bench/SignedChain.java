@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.state.StateTrie;

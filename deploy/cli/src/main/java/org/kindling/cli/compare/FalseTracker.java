@@ -21,13 +21,13 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
-import org.kindling.tracker.directory.AnnounceOutcome;
-import org.kindling.tracker.directory.Directory;
 import org.kindling.tracker.directory.DirectoryLimits;
 import org.kindling.tracker.directory.GroupRule;
-import org.kindling.tracker.directory.ReplySigner;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.VerifiedAnnounce;
+import org.kindling.tracker.directory.lease.ReplySigner;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
+import org.kindling.tracker.directory.service.AnnounceOutcome;
+import org.kindling.tracker.directory.service.Directory;
 
 /**
  * A tracker on loopback that tells real peers the lie of {@link LabTracker.Behaviour#FORGING}.

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.kindling.cli.support.Printer;
+import org.kindling.peer.lab.runner.Scenarios;
 import org.kindling.peer.lab.scenario.Scenario;
-import org.kindling.peer.lab.scenario.Scenarios;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

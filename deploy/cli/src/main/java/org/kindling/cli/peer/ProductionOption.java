@@ -18,8 +18,8 @@ import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
-import org.kindling.peer.shell.SignerRecord;
 import org.kindling.peer.shell.disk.store.NodeKeyFile;
+import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Mixin;
@@ -145,7 +145,7 @@ public final class ProductionOption {
 
     private static Optional<String> lastFolder(Path wallet) {
         try {
-            return SignerRecord.read(Production.signerRecordOf(wallet)).map(SignerRecord::folder);
+            return SignerFile.read(Production.signerRecordOf(wallet)).map(SignerFile::folder);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -2,12 +2,12 @@ package org.kindling.peer.core;
 
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.NoResult;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.NoResult;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.consensus.pow.Miner;
 import org.kindling.peer.core.consensus.pow.MiningOutcome;

@@ -1,9 +1,9 @@
 package org.kindling.peer.core;
 
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.PeerSetup;
-import org.kindling.peer.boundary.RecoveredState;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.block.BlockHandler;
 import org.kindling.peer.core.block.BlockImporter;
 import org.kindling.peer.core.block.BlockProduction;

@@ -3,13 +3,13 @@ package org.kindling.peer.core;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Actor;
-import org.kindling.peer.boundary.Event;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.RecoveredState;
-import org.kindling.peer.boundary.Step;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Actor;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.step.Step;
+import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.protocol.Check;
 
 /**

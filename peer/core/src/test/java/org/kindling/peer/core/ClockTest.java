@@ -3,12 +3,12 @@ package org.kindling.peer.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Direction;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
 
 class ClockTest {
     private static final long HOUR = 3_600_000;

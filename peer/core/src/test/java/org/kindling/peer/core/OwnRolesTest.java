@@ -3,8 +3,8 @@ package org.kindling.peer.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.identity.Role;
 
 class OwnRolesTest {

@@ -11,12 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.Step;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Step;
 import org.kindling.peer.core.Peer;
+import org.kindling.peer.shell.workers.EventWaits;
+import org.kindling.peer.shell.workers.MonotonicClock;
 
 /**
  * Feeds a core its events one at a time and executes the resulting actions. Runs on one event loop.

@@ -18,13 +18,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.files.ShellQuoting;
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.RecoveredState;
-import org.kindling.peer.boundary.RecoveredState.Signatures;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.CredentialFile;
+import org.kindling.peer.shell.disk.store.OpenFolder;
+import org.kindling.peer.shell.disk.store.RememberedPort;
+import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -242,7 +245,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         RecoveredState recovered = openFolder.store().recoveredState();
 
         LastSigned known = recovered.lastSigned();
-        Optional<SignerRecord> ahead = signerRecord()
+        Optional<SignerFile> ahead = signerRecord()
                 .filter(record -> record.isAheadOf(openFolder.spec().id(), openFolder.node(), known));
         boolean isBackup = BackupMark.in(options.folder()).isValid(known);
         if (options.production().isTakingOver()) {
@@ -254,9 +257,9 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                 .orElse(isBackup ? recovered.with(known, Signatures.MISSING) : recovered);
     }
 
-    private Optional<SignerRecord> signerRecord() throws IOException {
+    private Optional<SignerFile> signerRecord() throws IOException {
         Optional<Path> file = options.production().signerRecord();
-        return file.isPresent() ? SignerRecord.read(file.get()) : Optional.empty();
+        return file.isPresent() ? SignerFile.read(file.get()) : Optional.empty();
     }
 
     private PeerSetup setup(OpenFolder openFolder, Endpoint bound) throws IOException {

@@ -3,10 +3,10 @@ package org.kindling.peer.shell;
 import io.vertx.core.Promise;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.ledger.Transaction;
 
 /**

@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
+import org.kindling.peer.shell.disk.store.SignerFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link SignerRecord} of a running validator up to date. Runs on the event loop of the peer; the file is
+ * Keeps the {@link SignerFile} of a running validator up to date. Runs on the event loop of the peer; the file is
  * written in the background.
  *
  * <p>Rationale for the interval: a backup that is younger than the record looks complete, and then the votes that other
@@ -62,12 +63,12 @@ final class SignerRecorder {
         }
         recorded = own.signed();
         Optional<LastSigned> slots = Optional.of(own.signed()).filter(signed -> !signed.equals(LastSigned.NOTHING));
-        SignerRecord record = new SignerRecord(peer.network().hex(), peer.node().hex(), folder.toString(), slots);
+        SignerFile record = new SignerFile(peer.network().hex(), peer.node().hex(), folder.toString(), slots);
         writing = writing.transform(before -> Future.fromCompletionStage(
                 CompletableFuture.runAsync(() -> write(record), disks), vertx.getOrCreateContext()));
     }
 
-    private void write(SignerRecord record) {
+    private void write(SignerFile record) {
         try {
             record.write(file);
             isFailing = false;

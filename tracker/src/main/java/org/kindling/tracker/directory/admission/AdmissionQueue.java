@@ -4,11 +4,11 @@ import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.announce.Announce.Occasion;
 import org.kindling.tracker.directory.DirectoryLimits;
-import org.kindling.tracker.directory.Leases;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.VerifiedAnnounce;
 import org.kindling.tracker.directory.admission.AdmissionTickets.Holder;
 import org.kindling.tracker.directory.admission.AdmissionTickets.Ticket;
+import org.kindling.tracker.directory.lease.Leases;
+import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 
 /**
  * Decides how long a new peer waits before a crowded directory lists it. Based on DISC-NG (Król et al., 2024), the

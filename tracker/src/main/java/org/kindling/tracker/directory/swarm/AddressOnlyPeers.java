@@ -12,12 +12,11 @@ import org.kindling.protocol.bittorrent.CompactPeers;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.bittorrent.SwarmEvent;
 import org.kindling.protocol.bittorrent.SwarmPeer;
-import org.kindling.tracker.directory.AnnounceRejection;
 import org.kindling.tracker.directory.BareLimits;
 import org.kindling.tracker.directory.GroupRule;
 import org.kindling.tracker.directory.SwarmRule;
-import org.kindling.tracker.directory.Zone;
-import org.kindling.tracker.directory.admission.HostTally;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
+import org.kindling.tracker.directory.lease.HostTally;
 import org.kindling.tracker.directory.swarm.AddressOnlySwarm.Kind;
 
 /**

@@ -3,8 +3,8 @@ package org.kindling.tracker.directory.swarm;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
-import org.kindling.tracker.directory.FairSample;
-import org.kindling.tracker.directory.FastRandom;
+import org.kindling.tracker.directory.lease.FairSample;
+import org.kindling.tracker.directory.lease.FastRandom;
 
 /**
  * Selects the address-only peers that a reply contains: half drawn at random, half from address groups that are not in

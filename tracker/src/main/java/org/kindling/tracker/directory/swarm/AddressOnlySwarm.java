@@ -6,8 +6,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.bittorrent.InfoHash;
-import org.kindling.tracker.directory.FastRandom;
-import org.kindling.tracker.directory.HashMixer;
+import org.kindling.tracker.directory.lease.FastRandom;
+import org.kindling.tracker.directory.lease.HashMixer;
 
 /**
  * The members of one swarm: the slots of its peers in one array, partitioned {@linkplain Kind by kind}.

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.bittorrent.PeerId;
-import org.kindling.tracker.directory.HashMixer;
-import org.kindling.tracker.directory.Zone;
+import org.kindling.tracker.directory.lease.HashMixer;
 
 /**
  * The storage of all address-only peers: each peer is an index (slot) into parallel arrays.

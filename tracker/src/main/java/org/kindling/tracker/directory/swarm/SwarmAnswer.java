@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.kindling.protocol.bittorrent.CompactPeers;
 import org.kindling.protocol.bittorrent.SwarmCounts;
 import org.kindling.protocol.bittorrent.SwarmPeer;
-import org.kindling.tracker.directory.AnnounceRejection;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
 
 /** The result of an announce by a BitTorrent client. */
 public sealed interface SwarmAnswer {

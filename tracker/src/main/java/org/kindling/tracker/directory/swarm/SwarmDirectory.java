@@ -15,17 +15,16 @@ import org.kindling.protocol.bittorrent.SwarmPeer;
 import org.kindling.protocol.bittorrent.SwarmScrape;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
-import org.kindling.tracker.directory.AnnounceRejection;
 import org.kindling.tracker.directory.BareLimits;
 import org.kindling.tracker.directory.DirectoryLimits;
-import org.kindling.tracker.directory.FairSample;
 import org.kindling.tracker.directory.GroupRule;
-import org.kindling.tracker.directory.Lease;
-import org.kindling.tracker.directory.Leases;
-import org.kindling.tracker.directory.PendingUpdates;
-import org.kindling.tracker.directory.Swarm;
-import org.kindling.tracker.directory.Zone;
-import org.kindling.tracker.directory.admission.RecentDepartures;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
+import org.kindling.tracker.directory.lease.CollidingNetworks;
+import org.kindling.tracker.directory.lease.FairSample;
+import org.kindling.tracker.directory.lease.Lease;
+import org.kindling.tracker.directory.lease.Leases;
+import org.kindling.tracker.directory.lease.RecentDepartures;
+import org.kindling.tracker.directory.lease.Swarm;
 
 /**
  * Answers BitTorrent clients from two sources: address-only peers, and listed peers of the network that the swarm

@@ -2,7 +2,6 @@ package org.kindling.tracker.directory.swarm;
 
 import org.kindling.protocol.bittorrent.SwarmAnnounce;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.Zone;
 
 /**
  * An announce by a BitTorrent client, as the directory receives it.

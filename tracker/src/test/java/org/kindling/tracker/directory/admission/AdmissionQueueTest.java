@@ -1,9 +1,9 @@
 package org.kindling.tracker.directory.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.tracker.directory.DirectoryFixture.host;
-import static org.kindling.tracker.directory.DirectoryFixture.toldToWait;
-import static org.kindling.tracker.directory.DirectoryFixture.welcomed;
+import static org.kindling.tracker.directory.service.DirectoryFixture.host;
+import static org.kindling.tracker.directory.service.DirectoryFixture.toldToWait;
+import static org.kindling.tracker.directory.service.DirectoryFixture.welcomed;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,11 +11,11 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.Announce.Occasion;
 import org.kindling.protocol.announce.AnnounceReply;
-import org.kindling.tracker.directory.AnnounceOutcome;
-import org.kindling.tracker.directory.AnnouncingPeer;
-import org.kindling.tracker.directory.DirectoryFixture;
 import org.kindling.tracker.directory.DirectoryLimits;
 import org.kindling.tracker.directory.QueueLimits;
+import org.kindling.tracker.directory.service.AnnounceOutcome;
+import org.kindling.tracker.directory.service.AnnouncingPeer;
+import org.kindling.tracker.directory.service.DirectoryFixture;
 
 /** New peers at a directory with a hundred places, three quarters of them taken. */
 final class AdmissionQueueTest {

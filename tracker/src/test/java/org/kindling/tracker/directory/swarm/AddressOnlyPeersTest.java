@@ -2,7 +2,7 @@ package org.kindling.tracker.directory.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.kindling.tracker.directory.DirectoryFixture.host;
+import static org.kindling.tracker.directory.service.DirectoryFixture.host;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -20,15 +20,15 @@ import org.kindling.protocol.bittorrent.SwarmScrape;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
-import org.kindling.tracker.directory.AnnounceRejection;
-import org.kindling.tracker.directory.AnnouncingPeer;
 import org.kindling.tracker.directory.BareLimits;
-import org.kindling.tracker.directory.DirectoryCounts;
-import org.kindling.tracker.directory.DirectoryFixture;
 import org.kindling.tracker.directory.DirectoryLimits;
 import org.kindling.tracker.directory.SeenHost;
-import org.kindling.tracker.directory.SwarmClient;
 import org.kindling.tracker.directory.SwarmRule;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
+import org.kindling.tracker.directory.lease.DirectoryCounts;
+import org.kindling.tracker.directory.service.AnnouncingPeer;
+import org.kindling.tracker.directory.service.DirectoryFixture;
+import org.kindling.tracker.directory.service.SwarmClient;
 import org.kindling.tracker.directory.swarm.SwarmRequest.Reach;
 
 final class AddressOnlyPeersTest {

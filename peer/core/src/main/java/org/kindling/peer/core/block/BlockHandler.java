@@ -2,7 +2,7 @@ package org.kindling.peer.core.block;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.gossip.CompactBlocks;

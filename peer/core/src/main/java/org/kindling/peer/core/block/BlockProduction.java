@@ -1,7 +1,7 @@
 package org.kindling.peer.core.block;
 
 import org.kindling.peer.boundary.ConsensusKind;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.consensus.Producer;
 import org.kindling.peer.core.operation.StorageRecovery;
 import org.kindling.peer.core.session.ClockWatch;

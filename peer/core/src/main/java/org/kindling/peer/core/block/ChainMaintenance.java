@@ -1,9 +1,9 @@
 package org.kindling.peer.core.block;
 
 import java.util.List;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.Snapshot;
-import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;

@@ -2,10 +2,10 @@ package org.kindling.peer.core.block;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;

@@ -2,8 +2,8 @@ package org.kindling.peer.core.block;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.session.Sessions;

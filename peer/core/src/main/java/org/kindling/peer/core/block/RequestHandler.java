@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.mempool.Mempool;

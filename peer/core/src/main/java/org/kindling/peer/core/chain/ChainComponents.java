@@ -1,7 +1,7 @@
 package org.kindling.peer.core.chain;
 
-import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.core.chain.body.BlockBodies;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;

@@ -1,7 +1,7 @@
 package org.kindling.peer.core.chain;
 
 import java.util.Optional;
-import org.kindling.peer.boundary.Snapshot;
+import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;

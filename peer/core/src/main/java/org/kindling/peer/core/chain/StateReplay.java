@@ -1,7 +1,7 @@
 package org.kindling.peer.core.chain;
 
 import java.util.Optional;
-import org.kindling.peer.boundary.Snapshot;
+import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.core.chain.body.ApplyBlock;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.state.LedgerState;

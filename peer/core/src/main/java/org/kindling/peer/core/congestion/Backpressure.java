@@ -2,7 +2,7 @@ package org.kindling.peer.core.congestion;
 
 import java.util.List;
 import org.kindling.peer.boundary.ConsensusKind;
-import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
 import org.kindling.peer.core.gossip.Gossip;

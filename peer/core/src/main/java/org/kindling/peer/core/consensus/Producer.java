@@ -1,7 +1,7 @@
 package org.kindling.peer.core.consensus;
 
 import java.util.Optional;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.protocol.ledger.Block;
 
 /** Produces blocks according to the consensus of the network. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;

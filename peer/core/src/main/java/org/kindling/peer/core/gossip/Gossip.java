@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;

@@ -11,7 +11,7 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Shuffle;
 import org.kindling.protocol.crypto.PublicKey;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.selfaddress.OwnRecord;
 import org.kindling.peer.core.session.Sessions;

@@ -7,7 +7,7 @@ import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkEnd;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.membership.Admission;
 import org.kindling.peer.core.membership.MemberHandler;

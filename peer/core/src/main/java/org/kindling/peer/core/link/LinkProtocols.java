@@ -1,7 +1,7 @@
 package org.kindling.peer.core.link;
 
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.peer.core.gossip.CompactBlocks;
 import org.kindling.peer.core.gossip.Gossip;

@@ -2,10 +2,10 @@ package org.kindling.peer.core.link;
 
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.TrackerFault;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.peer.core.operation.PendingOperation;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;

@@ -2,7 +2,7 @@ package org.kindling.peer.core.membership;
 
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.transaction.OwnTransactions;
 import org.kindling.peer.core.transaction.SubmissionHandler;

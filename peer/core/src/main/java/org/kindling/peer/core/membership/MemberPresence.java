@@ -1,8 +1,8 @@
 package org.kindling.peer.core.membership;
 
 import java.util.Optional;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.addressbook.Contact;
 import org.kindling.peer.core.session.Session;

@@ -1,7 +1,7 @@
 package org.kindling.peer.core.membership;
 
 import org.kindling.peer.boundary.ConsensusKind;
-import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.consensus.Producer;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.NetworkSpec;

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;

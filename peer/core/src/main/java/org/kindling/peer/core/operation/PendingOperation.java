@@ -2,11 +2,11 @@ package org.kindling.peer.core.operation;
 
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.Event;
-import org.kindling.peer.boundary.FrozenPage;
-import org.kindling.peer.boundary.LastFinal;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.FrozenPage;
+import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.crypto.Hash;

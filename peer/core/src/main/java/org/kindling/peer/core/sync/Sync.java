@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.message.ChainTip;

@@ -2,8 +2,8 @@ package org.kindling.peer.core.transaction;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.mempool.Mempool;

@@ -2,10 +2,10 @@ package org.kindling.peer.core.voting;
 
 import java.util.List;
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
-import org.kindling.peer.boundary.RecoveredState;
-import org.kindling.peer.boundary.RecoveredState.Signatures;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.session.Sessions;

@@ -1,8 +1,8 @@
 package org.kindling.peer.core.voting;
 
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView.Exit;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.crypto.PublicKey;

@@ -1,8 +1,8 @@
 package org.kindling.peer.core.voting;
 
 import org.kindling.peer.boundary.Fact;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.PeerSetup;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.protocol.crypto.PublicKey;

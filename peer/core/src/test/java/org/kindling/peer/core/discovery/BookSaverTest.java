@@ -7,9 +7,9 @@ import static org.kindling.peer.core.discovery.DiscoveryFixture.saved;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.SavedPeer;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.storage.SavedPeer;
 
 class BookSaverTest {
     private final DiscoveryFixture fixture = new DiscoveryFixture(5, List.of(), List.of());

@@ -8,8 +8,8 @@ import static org.kindling.peer.core.discovery.DiscoveryFixture.remembered;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.PeerView.KnownPeer;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.core.session.RemotePeer;
 import org.kindling.peer.core.session.Session;
 

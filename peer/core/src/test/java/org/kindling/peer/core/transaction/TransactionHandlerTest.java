@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.Fault;

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Actor;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.Step;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Actor;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Step;
 import org.kindling.protocol.identity.Endpoint;
 
 /**

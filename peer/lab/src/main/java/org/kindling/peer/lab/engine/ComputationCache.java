@@ -2,10 +2,10 @@ package org.kindling.peer.lab.engine;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Computation;
 import org.kindling.peer.boundary.ComputationResult;
-import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.crypto.SignatureRule;
 
 /**

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.lab.model.EventQueue;
+import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 
@@ -174,7 +176,7 @@ public final class LabNetwork {
 
     private void connect(LabPeer dialler, LabPeer target, Action.Dial dial) {
         LinkId inbound = target.nextInbound();
-        LinkEnd diallerEnd = LinkEnd.join(this, dialler, dial.link(), target, inbound);
+        LabLink diallerEnd = LabLink.join(this, dialler, dial.link(), target, inbound);
         dialler.dialled(diallerEnd);
         target.accepted(diallerEnd.other());
         int port = EPHEMERAL_PORT_MIN + random.nextInt(EPHEMERAL_PORTS);

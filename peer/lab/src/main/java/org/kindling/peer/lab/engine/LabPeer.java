@@ -8,14 +8,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Actor;
 import org.kindling.peer.boundary.Direction;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Seed;
-import org.kindling.peer.boundary.Step;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Actor;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Step;
+import org.kindling.peer.lab.model.PeerFactory;
+import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
@@ -31,7 +33,7 @@ public final class LabPeer {
     private final PeerFactory peerFactory;
     private final LabDisk disk;
     private final SimulatedActions simulatedActions;
-    private final TreeMap<LinkId, LinkEnd> links = new TreeMap<>();
+    private final TreeMap<LinkId, LabLink> links = new TreeMap<>();
     private final TreeSet<LinkId> dialling = new TreeSet<>();
     private @Nullable Actor actor;
     private Duration clockAhead = Duration.ZERO;
@@ -166,7 +168,7 @@ public final class LabPeer {
     void move(Endpoint endpoint) {
         plan = plan.with(to -> to.endpoint = endpoint);
         List<LinkId> cut = List.copyOf(links.keySet());
-        List.copyOf(links.values()).forEach(LinkEnd::markClosed);
+        List.copyOf(links.values()).forEach(LabLink::markClosed);
         simulation.faultCounts().count("address-changed");
         deliver(new Event.AddressesChanged(cut));
     }
@@ -280,12 +282,12 @@ public final class LabPeer {
         deliver(new Event.DialFailed(link, reason));
     }
 
-    void dialled(LinkEnd end) {
+    void dialled(LabLink end) {
         dialling.remove(end.id());
         links.put(end.id(), end);
     }
 
-    void accepted(LinkEnd end) {
+    void accepted(LabLink end) {
         links.put(end.id(), end);
     }
 
@@ -299,13 +301,13 @@ public final class LabPeer {
 
     /** The link with this id, if it is open. */
     @Nullable
-    LinkEnd link(LinkId link) {
+    LabLink link(LinkId link) {
         return links.get(link);
     }
 
     void closeLink(LinkId link, String reason) {
         dialling.remove(link);
-        LinkEnd end = links.get(link);
+        LabLink end = links.get(link);
         if (end != null) {
             end.close(reason);
         }
@@ -313,7 +315,7 @@ public final class LabPeer {
 
     /** Whether a link to the other peer is open at both ends. */
     boolean isLinkedTo(LabPeer other) {
-        for (LinkEnd end : links.values()) {
+        for (LabLink end : links.values()) {
             if (end.other().owner() == other && end.other().isOpen()) {
                 return true;
             }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.SourceReason;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.PeerRecord;
 

@@ -1,7 +1,9 @@
 package org.kindling.peer.lab.engine;
 
 import java.util.ArrayDeque;
-import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.lab.model.EventQueue;
+import org.kindling.peer.lab.model.MessageSize;
 import org.kindling.protocol.message.Message;
 
 /**
@@ -20,13 +22,13 @@ final class Pipe {
     }
 
     private final LabNetwork network;
-    private final LinkEnd from;
-    private final LinkEnd to;
+    private final LabLink from;
+    private final LabLink to;
     private final ArrayDeque<Frame> inFlight = new ArrayDeque<>();
     private long lastArrivalNanos;
     private int stalled;
 
-    Pipe(LabNetwork network, LinkEnd from, LinkEnd to) {
+    Pipe(LabNetwork network, LabLink from, LabLink to) {
         this.network = network;
         this.from = from;
         this.to = to;

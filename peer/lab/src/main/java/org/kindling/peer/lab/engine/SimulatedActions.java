@@ -1,9 +1,9 @@
 package org.kindling.peer.lab.engine;
 
 import java.util.Optional;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.TrackerFault;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
 
 /** Performs the actions of one simulated peer. */
 record SimulatedActions(LabPeer peer) implements Action.Cases {
@@ -17,7 +17,7 @@ record SimulatedActions(LabPeer peer) implements Action.Cases {
     /** A message on a link that has just closed is lost, as on any network. */
     @Override
     public void send(Action.Send action) {
-        LinkEnd end = peer.link(action.link());
+        LabLink end = peer.link(action.link());
         if (end != null) {
             end.send(action.message());
         }

@@ -1,10 +1,10 @@
 package org.kindling.peer.lab.engine;
 
 import java.time.Instant;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
-import org.kindling.peer.boundary.Step;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Step;
 
 /** Observes a simulation without changing it. */
 public interface StepListener {

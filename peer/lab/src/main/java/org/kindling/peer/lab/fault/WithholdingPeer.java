@@ -3,12 +3,12 @@ package org.kindling.peer.lab.fault;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Actor;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.Step;
-import org.kindling.peer.lab.engine.FaultCounts;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Actor;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Step;
+import org.kindling.peer.lab.model.FaultCounts;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.message.MessageKind;
 

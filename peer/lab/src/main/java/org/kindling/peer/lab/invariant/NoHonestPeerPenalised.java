@@ -2,8 +2,8 @@ package org.kindling.peer.lab.invariant;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.protocol.identity.NodeId;
 

@@ -2,10 +2,10 @@ package org.kindling.peer.lab.invariant;
 
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.TrackerFact;
-import org.kindling.peer.lab.engine.FaultCounts;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
+import org.kindling.peer.lab.model.FaultCounts;
 
 /** INV-009: no peer suspects a tracker before a tracker has lied, whichever other faults occur. */
 record NoHonestTrackerSuspected(FaultCounts faultCounts) implements Invariant {

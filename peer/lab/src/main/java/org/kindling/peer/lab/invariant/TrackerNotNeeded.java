@@ -1,9 +1,9 @@
 package org.kindling.peer.lab.invariant;
 
 import java.util.Optional;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerFact;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 
 /**

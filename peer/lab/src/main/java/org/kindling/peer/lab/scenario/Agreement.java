@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.setup.PaymentLoad;
+import org.kindling.peer.lab.scenario.setup.SimulatedPayments;
 import org.kindling.protocol.crypto.Hash;
 
 /**
@@ -34,7 +34,7 @@ final class Agreement {
         if (run.participants().spec().voting().isOn()) {
             run.measure("checkpointsToFreshFinality", FreshFinality.expect(run));
         }
-        PaymentLoad paymentLoad = run.paymentLoad();
+        SimulatedPayments paymentLoad = run.paymentLoad();
         paymentLoad.stop();
         boolean isIncluded = run.simulation()
                 .runUntil(

@@ -12,17 +12,16 @@ import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabTracker;
 import org.kindling.peer.lab.engine.Partitions;
-import org.kindling.peer.lab.engine.PeerFactory;
-import org.kindling.peer.lab.engine.PeerPlan;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.invariant.InvariantChecker;
 import org.kindling.peer.lab.invariant.Invariants;
+import org.kindling.peer.lab.model.PeerFactory;
+import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.peer.lab.scenario.measure.FactRecorder;
-import org.kindling.peer.lab.scenario.measure.JoinTimes;
 import org.kindling.peer.lab.scenario.setup.Participants;
-import org.kindling.peer.lab.scenario.setup.PaymentLoad;
+import org.kindling.peer.lab.scenario.setup.SimulatedPayments;
 import org.kindling.peer.lab.scenario.setup.SimulatedSpec;
 import org.kindling.peer.lab.scenario.setup.UntrustedPeers;
 import org.kindling.protocol.identity.Door;
@@ -47,7 +46,7 @@ public final class ScenarioRun {
     private final int founders;
     private final Participants participants;
     private final LabTracker tracker;
-    private final PaymentLoad paymentLoad;
+    private final SimulatedPayments paymentLoad;
     private final FactRecorder factRecorder = new FactRecorder();
     private final JoinTimes joinTimes;
     private final UntrustedPeers untrustedPeers;
@@ -56,7 +55,7 @@ public final class ScenarioRun {
     private final List<String> failures = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
 
-    ScenarioRun(long seed, int peers, Scenario scenario) {
+    public ScenarioRun(long seed, int peers, Scenario scenario) {
         simulation = new Simulation(seed, scenario.networkConditions());
         founders = peers;
         joinTimes = new JoinTimes(simulation, this::isHonest, peers);
@@ -64,7 +63,7 @@ public final class ScenarioRun {
                 simulation.random(), peers, scenario.consensusSetup(peers), scenario.limits(), scenario::spec);
         untrustedPeers = new UntrustedPeers(simulation, participants, peers);
         tracker = simulation.addTracker(TRACKER);
-        paymentLoad = new PaymentLoad(simulation, participants.spec());
+        paymentLoad = new SimulatedPayments(simulation, participants.spec());
         List<PeerPlan> plans = participants.founders(scenario.trackers(), scenario.seeds(), scenario.doors());
         for (Voting.Founder founder : participants.spec().voting().founders()) {
             addresses.add(Bond.founding(founder.validator()));
@@ -252,7 +251,7 @@ public final class ScenarioRun {
         return new ScenarioRun(simulation.seed(), founders, scenario);
     }
 
-    public PaymentLoad paymentLoad() {
+    public SimulatedPayments paymentLoad() {
         return paymentLoad;
     }
 
@@ -264,7 +263,7 @@ public final class ScenarioRun {
         return untrustedPeers;
     }
 
-    boolean isHonest(LabPeer peer) {
+    public boolean isHonest(LabPeer peer) {
         return !untrustedPeers.contains(peer.node());
     }
 
@@ -381,7 +380,7 @@ public final class ScenarioRun {
         expect(simulation.faultCounts().of(fault) > 0, "the fault '" + fault + "' never fired");
     }
 
-    RunReport report() {
+    public RunReport report() {
         String history = events.isEmpty() ? "" : "; after: " + String.join("; ", events);
         String verdict = failures.isEmpty() ? RunReport.OK : String.join("; ", failures) + history;
         return new RunReport(

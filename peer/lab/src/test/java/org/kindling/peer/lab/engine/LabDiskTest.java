@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Event;
-import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.StoredEntry;
 
 final class LabDiskTest {
     private final SimulationFixture fixture = new SimulationFixture(11, 1);

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.lab.model.MessageSize;
+import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.message.Message;
 

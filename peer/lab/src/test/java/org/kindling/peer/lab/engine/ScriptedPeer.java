@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Actor;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.RecoveredState;
-import org.kindling.peer.boundary.Step;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Actor;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Step;
+import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.lab.model.PeerFactory;
 
 /** An actor that returns the actions a test sets and records all events. */
 final class ScriptedPeer implements Actor {

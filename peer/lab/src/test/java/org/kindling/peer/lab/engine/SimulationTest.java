@@ -7,11 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Computation;
 import org.kindling.peer.boundary.ComputationResult;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.message.Message;
 

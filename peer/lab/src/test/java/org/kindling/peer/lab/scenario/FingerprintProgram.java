@@ -2,6 +2,8 @@ package org.kindling.peer.lab.scenario;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import org.kindling.peer.lab.runner.ScenarioRunner;
+import org.kindling.peer.lab.scenario.general.TwoHalvesMeetAgain;
 
 /** Prints the fingerprint of one run; {@link SameSeedSameFingerprintStory} starts it in a second JVM. */
 final class FingerprintProgram {

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
+import org.kindling.peer.lab.runner.ScenarioRunner;
 import org.kindling.peer.lab.scenario.discovery.ColdRestartWithoutTracker;
+import org.kindling.peer.lab.scenario.general.TwoHalvesMeetAgain;
 
 /** INV-007: the same seed gives the same fingerprint in any JVM. */
 final class SameSeedSameFingerprintStory {

@@ -3,6 +3,7 @@ package org.kindling.peer.lab.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.kindling.peer.lab.report.RunReport;
+import org.kindling.peer.lab.runner.ScenarioRunner;
 
 /** Runs a scenario once; a failure names the command that repeats the run. */
 final class ScenarioAssert {

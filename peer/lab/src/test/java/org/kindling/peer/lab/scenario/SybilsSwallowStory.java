@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
+import org.kindling.peer.lab.scenario.general.SybilsSwallow;
 
 final class SybilsSwallowStory {
     @Seeds(5)

@@ -3,6 +3,7 @@ package org.kindling.peer.lab.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.kindling.peer.lab.report.RunReport;
+import org.kindling.peer.lab.scenario.general.TwoHalvesMeetAgain;
 
 final class TwoHalvesMeetAgainStory {
     @Seeds(5)

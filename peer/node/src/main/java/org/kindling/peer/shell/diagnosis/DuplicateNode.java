@@ -12,7 +12,7 @@ import org.kindling.peer.boundary.LinkEnd;
 import org.kindling.peer.boundary.TrackerFact;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
-import org.kindling.tracker.directory.AnnounceRejection;
+import org.kindling.tracker.directory.lease.AnnounceRejection;
 
 /**
  * Detects that another process uses the node key of this peer, as after copying a data directory.

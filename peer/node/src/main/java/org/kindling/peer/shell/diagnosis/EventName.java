@@ -1,8 +1,8 @@
 package org.kindling.peer.shell.diagnosis;
 
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Event;
 
 /** Names an event in a log line: its type and the ids that connect it to other lines, never its contents. */
 public final class EventName {

@@ -8,8 +8,8 @@ import io.vertx.core.net.NetClient;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import org.kindling.peer.boundary.Action;
 import org.kindling.peer.boundary.Direction;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 

@@ -2,7 +2,7 @@ package org.kindling.peer.shell.net;
 
 import io.vertx.core.Vertx;
 import java.util.function.Function;
-import org.kindling.peer.boundary.Action;
+import org.kindling.peer.boundary.step.Action;
 
 /**
  * Reports another process with the node key of this peer, and dials it again for as long as it answers. Rationale: the

@@ -22,7 +22,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import org.kindling.peer.boundary.Direction;
-import org.kindling.peer.shell.net.NodeKeySource.NodeCertificate;
+import org.kindling.peer.shell.net.tls.CountedTasks;
+import org.kindling.peer.shell.net.tls.NodeKeySource;
+import org.kindling.peer.shell.net.tls.NodeKeySource.NodeCertificate;
+import org.kindling.peer.shell.net.tls.SingleCertificateTrust;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 

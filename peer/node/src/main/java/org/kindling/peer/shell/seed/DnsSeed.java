@@ -15,8 +15,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Seed;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.identity.Endpoint;
 
 /**

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import javax.jmdns.ServiceEvent;
 import javax.jmdns.ServiceInfo;
 import javax.jmdns.ServiceListener;
-import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.Shuffle;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.StorageFault;
-import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
 import org.kindling.peer.shell.disk.index.DiskIndex;
 import org.kindling.peer.shell.disk.log.ChannelFile;

@@ -25,8 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.peer.boundary.Event;
-import org.kindling.peer.shell.net.NodeKeySource.NodeCertificate;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.shell.net.tls.KeyBinding;
+import org.kindling.peer.shell.net.tls.NodeKeySource;
+import org.kindling.peer.shell.net.tls.NodeKeySource.NodeCertificate;
 import org.kindling.protocol.crypto.KeyPair;
 
 final class BadHandshakesIT {

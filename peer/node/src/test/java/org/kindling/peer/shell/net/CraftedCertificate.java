@@ -15,7 +15,8 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.shell.net.NodeKeySource.NodeCertificate;
+import org.kindling.peer.shell.net.tls.KeyBinding;
+import org.kindling.peer.shell.net.tls.NodeKeySource.NodeCertificate;
 
 /** Certificates that are wrong in one respect. */
 final class CraftedCertificate {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.AnnounceJson;
 import org.kindling.protocol.announce.AnnounceReply;

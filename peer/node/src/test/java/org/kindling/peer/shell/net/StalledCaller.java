@@ -7,7 +7,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import org.kindling.peer.shell.net.NodeKeySource.NodeCertificate;
+import org.kindling.peer.shell.net.tls.NodeKeySource;
+import org.kindling.peer.shell.net.tls.NodeKeySource.NodeCertificate;
+import org.kindling.peer.shell.net.tls.SingleCertificateTrust;
 import org.kindling.protocol.crypto.KeyPair;
 
 /** A peer with a valid handshake on a plain blocking socket, which reads nothing until told to. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Event;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.session.RemotePeer;
 import org.kindling.protocol.identity.Endpoint;
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.files.NewerFormat;
-import org.kindling.peer.boundary.RecoveredState;
+import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.shell.disk.LongChain;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.peer.shell.disk.store.Store;

@@ -3,8 +3,8 @@ package org.kindling.peer.core.chain.body;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.kindling.peer.boundary.Archive;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.kindling.peer.boundary.NoResult;
+import org.kindling.peer.boundary.step.NoResult;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Account;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.boundary.StateImage;
+import org.kindling.peer.boundary.storage.StateImage;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;

@@ -51,7 +51,7 @@ public final class BranchFinality {
     private final Slot slot;
     private final Checkpoint justified;
     private final Checkpoint finalised;
-    private final ValidatorRecords validatorRecords;
+    private final ValidatorWeights validatorRecords;
     private final Slot changedAt;
     private final List<Change> pending;
     private final RecentSlots recentSlots;
@@ -108,7 +108,7 @@ public final class BranchFinality {
     private BranchFinality(
             VotingRules rules,
             Position position,
-            ValidatorRecords validatorRecords,
+            ValidatorWeights validatorRecords,
             List<Change> pending,
             RecentSlots recentSlots) {
         this.rules = rules;
@@ -123,7 +123,7 @@ public final class BranchFinality {
 
     /** The state after genesis, which is justified and final. */
     public static BranchFinality atGenesis(VotingRules rules, Hash genesis, Map<PublicKey, Long> stakes) {
-        ValidatorRecords validatorRecords = ValidatorRecords.founders(stakes);
+        ValidatorWeights validatorRecords = ValidatorWeights.founders(stakes);
         Checkpoint root = new Checkpoint(Slot.GENESIS, genesis);
         return new BranchFinality(
                 rules,
@@ -143,7 +143,7 @@ public final class BranchFinality {
         FinalityImageReader in = new FinalityImageReader(image);
         try {
             Position position = new Position(in.slot(), in.checkpoint(), in.checkpoint(), in.slot());
-            ValidatorRecords validatorRecords = ValidatorRecords.read(in);
+            ValidatorWeights validatorRecords = ValidatorWeights.read(in);
             List<Change> pending = new ArrayList<>();
             in.each(() -> pending.add(new Change(in.slot(), in.key(), in.number())));
             RecentSlots recentSlots = RecentSlots.read(rules, in);
@@ -290,9 +290,9 @@ public final class BranchFinality {
         if (open.size() > CHANGES_MAX) {
             return new Result.Refused(Fault.TOO_MANY_CHANGES);
         }
-        ValidatorRecords changed = without(child, canChange ? changed(due) : validatorRecords);
+        ValidatorWeights changed = without(child, canChange ? changed(due) : validatorRecords);
         Slot at = changed == validatorRecords ? changedAt : child.slot();
-        ValidatorRecords next =
+        ValidatorWeights next =
                 rules.stall() == Voting.Stall.LEAK ? leaked(changed, child.slot(), last, draft) : changed;
         draft.setElectorate(child.slot(), next.electorate());
         return new Result.Moved(new BranchFinality(
@@ -378,8 +378,8 @@ public final class BranchFinality {
     }
 
     /** Settles the last change and applies these stakes; returns the same instance if there is neither. */
-    private ValidatorRecords changed(Map<PublicKey, Long> stakes) {
-        ValidatorRecords settled = validatorRecords.isChanging() ? validatorRecords.settled() : validatorRecords;
+    private ValidatorWeights changed(Map<PublicKey, Long> stakes) {
+        ValidatorWeights settled = validatorRecords.isChanging() ? validatorRecords.settled() : validatorRecords;
         return stakes.isEmpty() ? settled : settled.with(stakes);
     }
 
@@ -388,8 +388,8 @@ public final class BranchFinality {
      * The removal takes effect at once, without a joint decision of old and new validators. Rationale: that decision
      * could never become final.
      */
-    private ValidatorRecords without(Child child, ValidatorRecords present) {
-        ValidatorRecords remaining = present;
+    private ValidatorWeights without(Child child, ValidatorWeights present) {
+        ValidatorWeights remaining = present;
         for (Recovery recovery : child.recoveries()) {
             boolean isStuck = child.slot().value() - finalised.slot().value() > rules.stallSlots();
             boolean isApplicable = recovery.content().lastFinal().equals(finalised) && rules.isEnough(recovery);
@@ -423,7 +423,7 @@ public final class BranchFinality {
      * voted. Considers the checkpoints whose inclusion period ended since the parent. New validators are exempt, as
      * they could not vote then.
      */
-    private ValidatorRecords leaked(ValidatorRecords changed, Slot made, Checkpoint last, RecentSlots.Draft draft) {
+    private ValidatorWeights leaked(ValidatorWeights changed, Slot made, Checkpoint last, RecentSlots.Draft draft) {
         long from = slot.value() - rules.inclusionSlots() + 1;
         long until = Math.min(slot.value(), made.value() - rules.inclusionSlots());
         long stalledFrom = Math.max(from, last.slot().value() + rules.stallSlots() + 1);

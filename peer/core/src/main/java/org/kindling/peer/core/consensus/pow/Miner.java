@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.consensus.Producer;
 import org.kindling.peer.core.consensus.Templates;
 import org.kindling.peer.core.consensus.Templates.Template;

@@ -3,7 +3,7 @@ package org.kindling.peer.core.consensus.stake;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.consensus.Producer;
 import org.kindling.peer.core.consensus.Templates;
 import org.kindling.peer.core.consensus.Templates.Template;

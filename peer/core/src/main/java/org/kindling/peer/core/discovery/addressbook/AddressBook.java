@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.SavedAddressBook;
-import org.kindling.peer.boundary.SavedPeer;
-import org.kindling.peer.core.discovery.RandomChoices;
+import org.kindling.peer.boundary.storage.SavedAddressBook;
+import org.kindling.peer.boundary.storage.SavedPeer;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
@@ -367,7 +367,7 @@ public final class AddressBook {
 
     // ------------------------------------------------------------------ saving and counts
 
-    void anchor(List<NodeId> nodes) {
+    public void anchor(List<NodeId> nodes) {
         identified.forEach((node, contact) -> contact.anchor(nodes.contains(node)));
     }
 
@@ -376,18 +376,18 @@ public final class AddressBook {
         return SavedContacts.select(secret, limits.rememberedMax(), identified.values(), addressTables::isTried);
     }
 
-    void saved() {
+    public void saved() {
         isChanged = false;
         hasNewLink = false;
     }
 
     /** Whether a contact was linked for the first time since the latest save, while too few contacts are tried. */
-    boolean hasNewLink() {
+    public boolean hasNewLink() {
         return hasNewLink;
     }
 
     /** Whether the book has changed since the latest save. */
-    boolean isChanged() {
+    public boolean isChanged() {
         return isChanged;
     }
 

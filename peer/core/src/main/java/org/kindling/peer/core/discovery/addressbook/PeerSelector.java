@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.kindling.peer.core.discovery.RandomChoices;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 
 /**
  * Random selection of contacts to dial.

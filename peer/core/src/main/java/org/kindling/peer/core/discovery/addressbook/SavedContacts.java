@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.kindling.peer.boundary.SavedAddressBook;
-import org.kindling.peer.boundary.SavedPeer;
+import org.kindling.peer.boundary.storage.SavedAddressBook;
+import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.protocol.Bytes;
 
 /**

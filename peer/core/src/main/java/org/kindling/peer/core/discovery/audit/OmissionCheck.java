@@ -8,7 +8,7 @@ import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.TrackerFault.Kind;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.Contact;
-import org.kindling.peer.core.discovery.dial.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.ConnectedPeers;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.AnnounceReply;
 import org.kindling.protocol.announce.Standing;

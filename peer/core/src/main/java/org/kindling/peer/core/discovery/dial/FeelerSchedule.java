@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.core.discovery.RandomChoices;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.Contact;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 
 /**
  * Schedule of feeler connections, which only test whether a contact answers (Heilman 2015 §7).

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.Contact;
-import org.kindling.peer.core.discovery.dial.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.ConnectedPeers;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.message.Message;
 

@@ -2,11 +2,11 @@ package org.kindling.peer.core.discovery.source;
 
 import java.util.List;
 import org.kindling.peer.boundary.Ban;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.PeerView.Standing;
-import org.kindling.peer.core.discovery.PeerSource;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
+import org.kindling.peer.core.discovery.task.PeerSource;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;

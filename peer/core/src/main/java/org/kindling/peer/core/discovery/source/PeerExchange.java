@@ -3,12 +3,12 @@ package org.kindling.peer.core.discovery.source;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.Outbox;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.discovery.DiscoveryContext;
-import org.kindling.peer.core.discovery.PeerSource;
-import org.kindling.peer.core.discovery.RandomChoices;
-import org.kindling.peer.core.discovery.dial.ConnectedPeers;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.core.discovery.task.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.DiscoveryContext;
+import org.kindling.peer.core.discovery.task.PeerSource;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.message.Message;
 

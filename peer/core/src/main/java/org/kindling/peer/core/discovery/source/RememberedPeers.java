@@ -3,9 +3,9 @@ package org.kindling.peer.core.discovery.source;
 import java.util.List;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.PeerView.Standing;
-import org.kindling.peer.core.discovery.PeerSource;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.dial.DialPlan;
+import org.kindling.peer.core.discovery.task.PeerSource;
 
 /** The contents of the address book as a source: {@link DialPlan} dials its contacts directly. */
 public record RememberedPeers(AddressBook book, DialPlan dials) implements PeerSource {

@@ -3,19 +3,19 @@ package org.kindling.peer.core.discovery.source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.SourceReason;
-import org.kindling.peer.core.discovery.DiscoveryContext;
-import org.kindling.peer.core.discovery.PeerSource;
-import org.kindling.peer.core.discovery.RandomChoices;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
-import org.kindling.peer.core.discovery.dial.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.DiscoveryContext;
+import org.kindling.peer.core.discovery.task.PeerSource;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 
 /**
  * Seeds: the local network, the distributed hash table and DNS, and when to query them.
@@ -153,7 +153,7 @@ public final class SeedSchedule implements PeerSource {
     }
 
     /** Counts records of this source with a forged signature. */
-    void refused(String source, int records) {
+    public void refused(String source, int records) {
         for (QueriedSeed queried : seeds) {
             if (queried.seed.toString().equals(source)) {
                 queried.refused += records;
@@ -169,7 +169,7 @@ public final class SeedSchedule implements PeerSource {
         return count == 1 ? " record is" : " records are";
     }
 
-    void silent(Event.SeedSilent event, Outbox out) {
+    public void silent(Event.SeedSilent event, Outbox out) {
         for (QueriedSeed queried : seeds) {
             if (queried.seed.equals(event.seed()) && queried.isPending) {
                 silent(queried, event.cause(), event.reason(), out);

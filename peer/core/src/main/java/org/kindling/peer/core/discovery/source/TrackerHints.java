@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.kindling.peer.core.discovery.RandomChoices;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.UnidentifiedAddresses;
-import org.kindling.peer.core.discovery.dial.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.protocol.announce.Announce.Occasion;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.bittorrent.InfoHash;
@@ -74,7 +74,7 @@ public final class TrackerHints {
      * The addresses of an answer that are worth dialling: not this peer itself, which opentracker names too, none that
      * the tracker cannot know, and no system services.
      */
-    static List<Endpoint> hints(SwarmReply reply, Optional<TrackerUrl> from, List<Endpoint> own) {
+    public static List<Endpoint> hints(SwarmReply reply, Optional<TrackerUrl> from, List<Endpoint> own) {
         return reply.peers().stream()
                 .filter(peer -> from.filter(url -> url.canKnow(peer.address())).isPresent())
                 .filter(peer -> peer.address().isOpenToHearsay(peer.port()))
@@ -85,7 +85,7 @@ public final class TrackerHints {
     }
 
     /** How many addresses of an answer the tracker cannot know, as text; empty if none. */
-    static String omissionNote(SwarmReply reply, TrackerUrl from) {
+    public static String omissionNote(SwarmReply reply, TrackerUrl from) {
         long unknowable = reply.peers().stream()
                 .filter(peer -> !from.canKnow(peer.address()))
                 .count();
@@ -97,7 +97,7 @@ public final class TrackerHints {
     }
 
     /** Offers these addresses to the address book, in random order. */
-    void add(String tracker, List<Endpoint> hints) {
+    public void add(String tracker, List<Endpoint> hints) {
         List<Endpoint> shuffled = new ArrayList<>(hints);
         choices.shuffle(shuffled);
         waiting.put(tracker, shuffled.stream().limit(WAITING_MAX).toList());
@@ -105,7 +105,7 @@ public final class TrackerHints {
     }
 
     /** Has the endpoint dialled at which a Kindling tracker listed this peer's key: a copy may answer there. */
-    void addReplaced(String tracker, Endpoint endpoint) {
+    public void addReplaced(String tracker, Endpoint endpoint) {
         boolean isCredible = endpoint.ip()
                 .map(address -> address.isOpenToHearsay(endpoint.port()) && TrackerUrl.canKnow(tracker, address))
                 .orElse(false);
@@ -121,7 +121,7 @@ public final class TrackerHints {
     }
 
     /** Offers the waiting addresses again while the peer is isolated. */
-    void retry() {
+    public void retry() {
         if (connectedPeers.size() >= LINKS_ENOUGH) {
             waiting.clear();
         } else if (!waiting.isEmpty()) {

@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.kindling.peer.boundary.Event;
 import org.kindling.peer.boundary.Limits;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.PeerSetup;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerFact;
 import org.kindling.peer.boundary.TrackerFault;
-import org.kindling.peer.core.discovery.DiscoveryContext;
-import org.kindling.peer.core.discovery.PeerSource;
-import org.kindling.peer.core.discovery.RandomChoices;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.audit.TrackerAudit;
-import org.kindling.peer.core.discovery.dial.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.ConnectedPeers;
+import org.kindling.peer.core.discovery.task.DiscoveryContext;
+import org.kindling.peer.core.discovery.task.PeerSource;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.Announce.Occasion;
 import org.kindling.protocol.announce.TrackerHead;
@@ -250,7 +250,7 @@ public final class TrackerSchedule implements PeerSource {
     }
 
     /** Processes the answer of a Kindling tracker. */
-    void answered(Event.TrackerAnswered event, long nowMillis, Outbox out) {
+    public void answered(Event.TrackerAnswered event, long nowMillis, Outbox out) {
         for (KnownTracker tracker : trackers) {
             if (!tracker.name().equals(event.tracker()) || !tracker.isPending()) {
                 continue;
@@ -273,7 +273,7 @@ public final class TrackerSchedule implements PeerSource {
     }
 
     /** @return the URL of the BitTorrent tracker, if it was queried and this is its answer */
-    Optional<TrackerUrl> answered(Event.SwarmAnswered event, int peers, long nowMillis, Outbox out) {
+    public Optional<TrackerUrl> answered(Event.SwarmAnswered event, int peers, long nowMillis, Outbox out) {
         Optional<KnownTracker> asked =
                 find(event.tracker()).filter(KnownTracker::isBitTorrent).filter(KnownTracker::isPending);
         asked.ifPresent(tracker -> {
@@ -293,7 +293,7 @@ public final class TrackerSchedule implements PeerSource {
     }
 
     /** Appends to the status text of this tracker. */
-    void remark(String name, String text) {
+    public void remark(String name, String text) {
         find(name).ifPresent(tracker -> tracker.remark(text));
     }
 
@@ -301,7 +301,7 @@ public final class TrackerSchedule implements PeerSource {
         return clamp(1_000L * seconds, BITTORRENT_INTERVAL_MILLIS_MIN, BITTORRENT_INTERVAL_MILLIS_MAX);
     }
 
-    void silent(Event.TrackerSilent event, long nowMillis, Outbox out) {
+    public void silent(Event.TrackerSilent event, long nowMillis, Outbox out) {
         for (KnownTracker tracker : trackers) {
             if (tracker.name().equals(event.tracker()) && tracker.isPending()) {
                 long fromMillis = nowMillis + Math.min(event.pauseMillis(), PAUSE_MILLIS_MAX);
@@ -330,7 +330,7 @@ public final class TrackerSchedule implements PeerSource {
     }
 
     /** The announce that this tracker has not answered yet. */
-    Optional<Announce> pendingAnnounce(String name) {
+    public Optional<Announce> pendingAnnounce(String name) {
         return find(name).flatMap(KnownTracker::pendingAnnounce);
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.StateImage;
+import org.kindling.peer.boundary.storage.StateImage;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;

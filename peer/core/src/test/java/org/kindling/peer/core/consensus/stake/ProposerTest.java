@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Outbox;
+import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.consensus.Templates;
 import org.kindling.peer.core.consensus.Templates.Template;
 import org.kindling.peer.core.consensus.finality.BranchFinality;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.core.discovery.DiscoveryFixture;
 import org.kindling.peer.core.session.RemotePeer;
 import org.kindling.protocol.identity.Endpoint;

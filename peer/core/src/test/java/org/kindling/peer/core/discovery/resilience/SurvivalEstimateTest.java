@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.kindling.peer.core.discovery.RandomChoices;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 
 /** Compares the formulas of the independence verdict with simulated losses. */
 class SurvivalEstimateTest {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.SavedPeer;
+import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.core.discovery.DiscoveryFixture;
 import org.kindling.peer.core.session.RemotePeer;
 import org.kindling.protocol.identity.Endpoint;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
-import org.kindling.peer.boundary.Outbox;
-import org.kindling.peer.boundary.PeerSetup;
-import org.kindling.peer.boundary.StoredEntry;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.discovery.DiscoveryFixture;
 import org.kindling.protocol.identity.Role;
 

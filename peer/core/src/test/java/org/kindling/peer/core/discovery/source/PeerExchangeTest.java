@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.boundary.Action;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.core.discovery.DiscoveryFixture;
 import org.kindling.peer.core.session.Session;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.engine.PeerPlan;
+import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.protocol.identity.Endpoint;

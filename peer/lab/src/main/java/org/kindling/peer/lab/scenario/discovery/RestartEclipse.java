@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.SavedPeer;
+import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabTracker;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.setup.SybilPeers;
+import org.kindling.peer.lab.scenario.SybilPeers;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 

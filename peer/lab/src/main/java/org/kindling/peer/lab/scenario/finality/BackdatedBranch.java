@@ -10,7 +10,7 @@ import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.fault.Crashes;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.measure.UnfinalBlocks;
 import org.kindling.protocol.ledger.Voting;
 

@@ -9,7 +9,7 @@ import org.kindling.peer.lab.engine.StepListener;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.TwoVotes;

@@ -7,7 +7,7 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.ledger.Voting;
 

@@ -17,7 +17,7 @@ import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.peer.lab.fault.Crashes;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Voting;
 

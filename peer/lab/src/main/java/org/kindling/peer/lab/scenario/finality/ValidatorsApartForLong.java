@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import org.kindling.peer.boundary.FrozenChain;
-import org.kindling.peer.boundary.FrozenPage;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.storage.FrozenChain;
+import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.ledger.Voting;
 
 /**

@@ -1,9 +1,9 @@
 package org.kindling.peer.lab.scenario.finality;
 
+import org.kindling.peer.lab.scenario.FinalityDelays;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.FinalityDelays;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.protocol.ledger.Voting;
 

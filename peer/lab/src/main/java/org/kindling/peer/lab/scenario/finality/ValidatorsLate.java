@@ -8,7 +8,7 @@ import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.FreshFinality;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.protocol.ledger.Voting;
 

@@ -2,12 +2,12 @@ package org.kindling.peer.lab.scenario.finality;
 
 import java.time.Duration;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.engine.NetworkConditions;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.measure.Distribution;
-import org.kindling.peer.lab.scenario.measure.Slots;
 import org.kindling.peer.lab.scenario.measure.SubmissionDelays;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.Payload;

@@ -1,9 +1,9 @@
 package org.kindling.peer.lab.scenario.finality;
 
 import java.time.Duration;
+import org.kindling.peer.lab.scenario.FinalityDelays;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.FinalityDelays;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 
 public final class WorkWithFinality extends Scenario {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;

@@ -13,7 +13,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;

@@ -18,7 +18,7 @@ import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.engine.StepListener;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;

@@ -7,7 +7,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.measure.Slots;
+import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.setup.SimulatedKeys;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.KeyPair;

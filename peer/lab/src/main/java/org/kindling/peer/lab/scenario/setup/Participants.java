@@ -7,9 +7,9 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.Seed;
-import org.kindling.peer.lab.engine.PeerPlan;
-import org.kindling.peer.lab.engine.RandomStreams;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.model.PeerPlan;
+import org.kindling.peer.lab.model.RandomStreams;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
@@ -134,7 +134,7 @@ public final class Participants {
     }
 
     /** An untrusted peer at this endpoint. */
-    PeerPlan untrusted(Endpoint at) {
+    public PeerPlan untrusted(Endpoint at) {
         KeyPair key = SimulatedSpec.key(keys);
         return new PeerPlan(
                 spec, key, limits, at, true, List.of(), List.of(), List.of(), false, Address.of(key.publicKey()));

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.engine.PeerFactory;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.fault.FalseValidator;
 import org.kindling.peer.lab.fault.LyingPeer;
+import org.kindling.peer.lab.model.PeerFactory;
 import org.kindling.protocol.identity.NodeId;
 
 /** The Byzantine peers of a run, to which no invariant applies. */

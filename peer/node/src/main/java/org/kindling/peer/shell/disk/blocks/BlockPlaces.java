@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.shell.disk.log.LogFrame;
 import org.kindling.peer.shell.disk.log.LogHeader;
 import org.kindling.protocol.crypto.Hash;

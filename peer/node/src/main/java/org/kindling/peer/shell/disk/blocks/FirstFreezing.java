@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.files.NewerFormat;
-import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.core.chain.LogFreezer;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.FrameLog;

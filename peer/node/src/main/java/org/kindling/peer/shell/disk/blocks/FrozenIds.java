@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.files.PrivateFiles;
-import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.shell.disk.log.LogFile;
 import org.kindling.protocol.crypto.Hash;
 

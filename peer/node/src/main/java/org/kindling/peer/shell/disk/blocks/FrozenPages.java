@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.kindling.files.PrivateFiles;
-import org.kindling.peer.boundary.FrozenPage;
+import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.LogFile;
 import org.kindling.peer.shell.disk.log.LogFrame;

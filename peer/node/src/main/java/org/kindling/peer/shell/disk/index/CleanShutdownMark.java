@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.kindling.peer.shell.disk.DiskReport;
-import org.kindling.peer.shell.disk.store.SmallFile;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 

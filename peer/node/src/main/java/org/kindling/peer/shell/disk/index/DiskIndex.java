@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.kindling.files.PrivateFiles;
-import org.kindling.peer.boundary.FrozenChain;
+import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.core.chain.state.VoteRewards;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.DiskReport;

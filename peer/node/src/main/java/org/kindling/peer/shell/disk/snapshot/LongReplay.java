@@ -2,8 +2,8 @@ package org.kindling.peer.shell.disk.snapshot;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.kindling.peer.boundary.FrozenBlock;
-import org.kindling.peer.boundary.Snapshot;
+import org.kindling.peer.boundary.storage.FrozenBlock;
+import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.core.chain.StateReplay;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.blocks.BlockLog;

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MembershipCodec;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.kindling.peer.boundary.DropReason;
-import org.kindling.peer.boundary.DroppedTransaction;
+import org.kindling.peer.boundary.storage.DroppedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;

@@ -11,6 +11,7 @@ import org.kindling.peer.shell.disk.log.ChannelFile;
 import org.kindling.peer.shell.disk.log.FrameScan;
 import org.kindling.peer.shell.disk.log.LogFile;
 import org.kindling.peer.shell.disk.log.LogHeader;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.LedgerReader;
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.kindling.files.FolderLock;
 import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.log.SmallFile;
 
 /**
  * Checks which of the files that belong together exist in a data directory.

@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import org.kindling.files.NewerFormat;
 import org.kindling.files.PrivateFiles;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.kindling.files.Draft;
 import org.kindling.files.PrivateFiles;
+import org.kindling.peer.shell.disk.log.SmallFile;
 
 /**
  * Copies the data directory of a peer, which may be running. The copy is a data directory itself.

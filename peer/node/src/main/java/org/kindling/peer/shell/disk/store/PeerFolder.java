@@ -16,6 +16,7 @@ import org.kindling.files.FolderLock;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.ChannelFile;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.EncryptedSeed;

@@ -2,6 +2,7 @@ package org.kindling.peer.shell.disk.store;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.TestBlocks;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.peer.shell.disk.store.Store;

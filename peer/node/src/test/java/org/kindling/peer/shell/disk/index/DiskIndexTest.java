@@ -34,7 +34,7 @@ import org.kindling.peer.shell.disk.RecordedReports;
 import org.kindling.peer.shell.disk.TestBlocks;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
 import org.kindling.peer.shell.disk.log.ChannelFile;
-import org.kindling.peer.shell.disk.store.SmallFile;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;

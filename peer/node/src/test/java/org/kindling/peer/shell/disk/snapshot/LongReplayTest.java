@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.RecoveredState;
+import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.shell.disk.LongChain;
 import org.kindling.peer.shell.disk.store.PeerFolder;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.DropReason;
-import org.kindling.peer.boundary.DroppedTransaction;
+import org.kindling.peer.boundary.storage.DroppedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.boundary.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.RecordedReports;
 import org.kindling.peer.shell.disk.TestBlocks;

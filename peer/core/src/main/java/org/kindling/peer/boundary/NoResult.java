@@ -1,6 +1,0 @@
-package org.kindling.peer.boundary;
-
-/** Return type of handlers that only have effects; {@code Void} would need a null. */
-public enum NoResult {
-    DONE
-}

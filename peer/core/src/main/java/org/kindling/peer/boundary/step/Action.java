@@ -1,0 +1,153 @@
+package org.kindling.peer.boundary.step;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.boundary.Computation;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Seed;
+import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.announce.Announce;
+import org.kindling.protocol.bittorrent.SwarmAnnounce;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.message.Message;
+
+/**
+ * An effect that a peer requests from its runtime. The runtime performs actions in the given order and makes no
+ * decisions.
+ */
+public sealed interface Action {
+    /** Appends these entries to disk in order and syncs; {@link Event.Persisted} follows. */
+    record Persist(Token token, List<StoredEntry> entries) implements Action {
+        public Persist {
+            entries = List.copyOf(entries);
+        }
+
+        @Override
+        public void visit(Cases cases) {
+            cases.persist(this);
+        }
+    }
+
+    record Send(LinkId link, Message message) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.send(this);
+        }
+    }
+
+    /** @param expected the node id that the remote end must prove, if one is given */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    record Dial(LinkId link, Endpoint endpoint, Optional<NodeId> expected, long timeoutMillis) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.dial(this);
+        }
+    }
+
+    /** Flushes pending sends, then closes the link. No {@link Event.Disconnected} follows. */
+    record Close(LinkId link, Fault reason) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.close(this);
+        }
+    }
+
+    /** @param tracker base URL, as configured or as named by a capsule */
+    record AskTracker(String tracker, Announce announce) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.askTracker(this);
+        }
+    }
+
+    /**
+     * Announces to a tracker that speaks BitTorrent's protocols (BEP 3, BEP 15); {@link Event.SwarmAnswered} or
+     * {@link Event.TrackerSilent} follows.
+     *
+     * @param tracker URL, as configured or as named by a capsule
+     */
+    record AskSwarm(String tracker, SwarmAnnounce announce) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.askSwarm(this);
+        }
+    }
+
+    /** Asks a seed for addresses; {@link Event.SeedAnswered} or {@link Event.SeedSilent} follows. */
+    record AskSeed(Seed seed) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.askSeed(this);
+        }
+    }
+
+    /**
+     * Answers announces like a tracker, at the port that accepts peer links, until {@link StopTracker}.
+     *
+     * @param reached peers to list in addition to those that announce
+     */
+    record ServeTracker(List<PeerRecord> reached) implements Action {
+        public ServeTracker {
+            reached = List.copyOf(reached);
+        }
+
+        @Override
+        public void visit(Cases cases) {
+            cases.serveTracker(this);
+        }
+    }
+
+    /** Stops answering announces. */
+    record StopTracker() implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.stopTracker(this);
+        }
+    }
+
+    record Compute(Token token, Computation computation) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.compute(this);
+        }
+    }
+
+    record Report(Fact fact) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.report(this);
+        }
+    }
+
+    void visit(Cases cases);
+
+    /** One method per kind of action, so that a missing kind does not compile. */
+    interface Cases {
+        void persist(Persist action);
+
+        void send(Send action);
+
+        void dial(Dial action);
+
+        void close(Close action);
+
+        void askTracker(AskTracker action);
+
+        void askSwarm(AskSwarm action);
+
+        void askSeed(AskSeed action);
+
+        void serveTracker(ServeTracker action);
+
+        void stopTracker(StopTracker action);
+
+        void compute(Compute action);
+
+        void report(Report action);
+    }
+}

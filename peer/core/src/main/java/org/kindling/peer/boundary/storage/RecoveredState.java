@@ -1,0 +1,138 @@
+package org.kindling.peer.boundary.storage;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * State that earlier runs of this peer left on disk.
+ *
+ * @param headers of every block in the archive in the order written, parents before children, without genesis
+ * @param snapshot the newest complete one
+ * @param ownTransactions acknowledged local submissions, oldest first
+ * @param recordSequence highest reserved sequence number of the peer record, or 0
+ * @param lastSigned what the local validator key signed last
+ * @param lastFinal the latest checkpoint reported as final
+ * @param certificates proofs of justified checkpoints from which the local key may have voted. Rationale: release
+ *     e0c625c votes from checkpoints that no block justifies yet; without these proofs such a key could never vote
+ *     again
+ * @param signatures whether {@code lastSigned} may be incomplete
+ * @param dropped the latest local submissions that were dropped, oldest first
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record RecoveredState(
+        List<BlockHeader> headers,
+        Optional<Snapshot> snapshot,
+        List<Transaction> ownTransactions,
+        SavedAddressBook addressBook,
+        long recordSequence,
+        LastSigned lastSigned,
+        Optional<LastFinal> lastFinal,
+        List<Certificate> certificates,
+        Signatures signatures,
+        List<DroppedTransaction> dropped) {
+    /** What the disk knows of the signatures of the local validator key. */
+    public enum Signatures {
+        /** Nothing shows that a signature is missing. */
+        ON_DISK,
+        /** Later signatures are missing: the disk is new, or was restored from a backup. */
+        MISSING,
+        /** Signatures may be missing, and the operator has confirmed that no running peer has received them. */
+        ABANDONED
+    }
+
+    public RecoveredState {
+        headers = List.copyOf(headers);
+        ownTransactions = List.copyOf(ownTransactions);
+        certificates = List.copyOf(certificates);
+        dropped = List.copyOf(dropped);
+    }
+
+    /** State without dropped submissions. */
+    public RecoveredState(
+            List<BlockHeader> headers,
+            Optional<Snapshot> snapshot,
+            List<Transaction> ownTransactions,
+            SavedAddressBook addressBook,
+            long recordSequence,
+            LastSigned lastSigned,
+            Optional<LastFinal> lastFinal,
+            List<Certificate> certificates,
+            Signatures signatures) {
+        this(
+                headers,
+                snapshot,
+                ownTransactions,
+                addressBook,
+                recordSequence,
+                lastSigned,
+                lastFinal,
+                certificates,
+                signatures,
+                List.of());
+    }
+
+    /** State with all signatures of the local validator key. */
+    public RecoveredState(
+            List<BlockHeader> headers,
+            Optional<Snapshot> snapshot,
+            List<Transaction> ownTransactions,
+            SavedAddressBook addressBook,
+            long recordSequence,
+            LastSigned lastSigned,
+            Optional<LastFinal> lastFinal,
+            List<Certificate> certificates) {
+        this(
+                headers,
+                snapshot,
+                ownTransactions,
+                addressBook,
+                recordSequence,
+                lastSigned,
+                lastFinal,
+                certificates,
+                Signatures.ON_DISK);
+    }
+
+    /** State without certificates. */
+    public RecoveredState(
+            List<BlockHeader> headers,
+            Optional<Snapshot> snapshot,
+            List<Transaction> ownTransactions,
+            SavedAddressBook addressBook,
+            long recordSequence,
+            LastSigned lastSigned,
+            Optional<LastFinal> lastFinal) {
+        this(headers, snapshot, ownTransactions, addressBook, recordSequence, lastSigned, lastFinal, List.of());
+    }
+
+    /** This state with another record of what the local validator key has signed. */
+    public RecoveredState with(LastSigned otherSigned, Signatures otherSignatures) {
+        return new RecoveredState(
+                headers,
+                snapshot,
+                ownTransactions,
+                addressBook,
+                recordSequence,
+                otherSigned,
+                lastFinal,
+                certificates,
+                otherSignatures,
+                dropped);
+    }
+
+    /** State of a first run. */
+    public static RecoveredState nothing() {
+        return new RecoveredState(
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                SavedAddressBook.nothing(),
+                0,
+                LastSigned.NOTHING,
+                Optional.empty());
+    }
+}

@@ -1,0 +1,155 @@
+package org.kindling.peer.lab.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.Seed;
+import org.kindling.peer.boundary.TrackerService;
+import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.Archive;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Door;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.membership.Credential;
+
+/**
+ * Configuration of a simulated peer, the same at every start.
+ *
+ * @param endpoint where it listens, and the source address of its dials
+ * @param isReachable whether others can dial it; a peer behind NAT can only dial out
+ * @param advertised the endpoints in its own peer record; its true endpoint unless it is misconfigured
+ * @param rewardTo receives the rewards of this peer's blocks, and of no other peer's
+ * @param validator signs its votes, and its blocks where validators make them; its own key unless it copies another
+ *     validator
+ * @param credential admits it to a network with members
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record PeerPlan(
+        NetworkSpec spec,
+        KeyPair key,
+        Limits limits,
+        Endpoint endpoint,
+        boolean isReachable,
+        List<Endpoint> advertised,
+        List<String> trackers,
+        List<Seed> seeds,
+        List<Door> doors,
+        boolean isMining,
+        Address rewardTo,
+        KeyPair validator,
+        Optional<Credential> credential) {
+    /** A peer that advertises its true endpoint. */
+    public PeerPlan(
+            NetworkSpec spec,
+            KeyPair key,
+            Limits limits,
+            Endpoint endpoint,
+            boolean isReachable,
+            List<String> trackers,
+            List<Seed> seeds,
+            List<Door> doors,
+            boolean isMining,
+            Address rewardTo) {
+        this(
+                spec,
+                key,
+                limits,
+                endpoint,
+                isReachable,
+                isReachable ? List.of(endpoint) : List.of(),
+                trackers,
+                seeds,
+                doors,
+                isMining,
+                rewardTo,
+                key,
+                Optional.empty());
+    }
+
+    public PeerPlan {
+        advertised = List.copyOf(advertised);
+        trackers = List.copyOf(trackers);
+        seeds = List.copyOf(seeds);
+        doors = List.copyOf(doors);
+    }
+
+    /** The same peer with a capsule that names these doors. */
+    public PeerPlan withDoors(List<Door> others) {
+        return with(to -> to.doors = others);
+    }
+
+    /** The same peer, which advertises these endpoints. */
+    public PeerPlan advertising(List<Endpoint> endpoints) {
+        return with(to -> to.advertised = endpoints);
+    }
+
+    /** The same peer, mining and voting with the key of this validator. */
+    public PeerPlan votingAs(KeyPair other) {
+        return with(to -> {
+            to.isMining = true;
+            to.validator = other;
+        });
+    }
+
+    public PeerSetup setup(RandomGenerator random, Archive archive) {
+        return new PeerSetup(
+                spec,
+                key,
+                limits,
+                advertised,
+                isReachable ? endpoint.port() : 0,
+                trackers,
+                seeds,
+                doors,
+                List.of(),
+                TrackerService.STANDBY,
+                isMining,
+                validator,
+                rewardTo,
+                "kindling-lab/1",
+                credential,
+                random,
+                archive);
+    }
+
+    /** A copy with some components changed. */
+    public PeerPlan with(Consumer<Changes> change) {
+        Changes to = new Changes();
+        change.accept(to);
+        return new PeerPlan(
+                to.spec,
+                to.key,
+                to.limits,
+                to.endpoint,
+                to.isReachable,
+                to.advertised,
+                to.trackers,
+                to.seeds,
+                to.doors,
+                to.isMining,
+                to.rewardTo,
+                to.validator,
+                to.credential);
+    }
+
+    /** The components by name; each starts with the value of this record. */
+    public final class Changes {
+        public NetworkSpec spec = PeerPlan.this.spec;
+        public KeyPair key = PeerPlan.this.key;
+        public Limits limits = PeerPlan.this.limits;
+        public Endpoint endpoint = PeerPlan.this.endpoint;
+        public boolean isReachable = PeerPlan.this.isReachable;
+        public List<Endpoint> advertised = PeerPlan.this.advertised;
+        public List<String> trackers = PeerPlan.this.trackers;
+        public List<Seed> seeds = PeerPlan.this.seeds;
+        public List<Door> doors = PeerPlan.this.doors;
+        public boolean isMining = PeerPlan.this.isMining;
+        public Address rewardTo = PeerPlan.this.rewardTo;
+        public KeyPair validator = PeerPlan.this.validator;
+        public Optional<Credential> credential = PeerPlan.this.credential;
+    }
+}

@@ -1,0 +1,136 @@
+package org.kindling.peer.lab.runner;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.lab.scenario.Scenario;
+import org.kindling.peer.lab.scenario.discovery.CapsuleAlone;
+import org.kindling.peer.lab.scenario.discovery.ColdRestartWithoutTracker;
+import org.kindling.peer.lab.scenario.discovery.ColdStartWithTracker;
+import org.kindling.peer.lab.scenario.discovery.CrowdedTracker;
+import org.kindling.peer.lab.scenario.discovery.EightyPercentGone;
+import org.kindling.peer.lab.scenario.discovery.HonestTracker;
+import org.kindling.peer.lab.scenario.discovery.JoinsByBittorrentTrackerAlone;
+import org.kindling.peer.lab.scenario.discovery.JoinsByDnsAlone;
+import org.kindling.peer.lab.scenario.discovery.JoinsByLanAlone;
+import org.kindling.peer.lab.scenario.discovery.JoinsByLedgerRecordsAlone;
+import org.kindling.peer.lab.scenario.discovery.LaptopsMove;
+import org.kindling.peer.lab.scenario.discovery.LyingTracker;
+import org.kindling.peer.lab.scenario.discovery.PoisonedTracker;
+import org.kindling.peer.lab.scenario.discovery.RestartEclipse;
+import org.kindling.peer.lab.scenario.discovery.StandInsServe;
+import org.kindling.peer.lab.scenario.discovery.SurvivorsReunite;
+import org.kindling.peer.lab.scenario.discovery.TrackerDies;
+import org.kindling.peer.lab.scenario.discovery.TrackerNeverThere;
+import org.kindling.peer.lab.scenario.discovery.WarmStart;
+import org.kindling.peer.lab.scenario.finality.BackdatedBranch;
+import org.kindling.peer.lab.scenario.finality.ClockAhead;
+import org.kindling.peer.lab.scenario.finality.ClocksApart;
+import org.kindling.peer.lab.scenario.finality.FalseValidators;
+import org.kindling.peer.lab.scenario.finality.FaultsAtRandom;
+import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
+import org.kindling.peer.lab.scenario.finality.HollowHeaders;
+import org.kindling.peer.lab.scenario.finality.MajorityAttack;
+import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
+import org.kindling.peer.lab.scenario.finality.TwoFinalities;
+import org.kindling.peer.lab.scenario.finality.ValidatorsApartForLong;
+import org.kindling.peer.lab.scenario.finality.ValidatorsDecide;
+import org.kindling.peer.lab.scenario.finality.ValidatorsGone;
+import org.kindling.peer.lab.scenario.finality.ValidatorsLate;
+import org.kindling.peer.lab.scenario.finality.ValidatorsLeak;
+import org.kindling.peer.lab.scenario.finality.ValidatorsLoseDisks;
+import org.kindling.peer.lab.scenario.finality.ValidatorsOverloaded;
+import org.kindling.peer.lab.scenario.finality.ValidatorsRestart;
+import org.kindling.peer.lab.scenario.finality.ValidatorsSplit;
+import org.kindling.peer.lab.scenario.finality.WorkWithFinality;
+import org.kindling.peer.lab.scenario.finality.WorkWithoutVotes;
+import org.kindling.peer.lab.scenario.general.BadWeek;
+import org.kindling.peer.lab.scenario.general.OneLiarAmongForty;
+import org.kindling.peer.lab.scenario.general.SybilsSwallow;
+import org.kindling.peer.lab.scenario.general.TwoHalvesMeetAgain;
+import org.kindling.peer.lab.scenario.general.WithheldBlocks;
+import org.kindling.peer.lab.scenario.membership.FounderGone;
+import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
+import org.kindling.peer.lab.scenario.membership.MembersOnly;
+import org.kindling.peer.lab.scenario.membership.RandomAdministration;
+
+/** The catalogue of scenarios. */
+public final class Scenarios {
+    private static final List<Scenario> ALL = List.of(
+            new TrackerDies(),
+            new TwoHalvesMeetAgain(),
+            new EightyPercentGone(),
+            new ColdRestartWithoutTracker(),
+            new OneLiarAmongForty(),
+            new WithheldBlocks(),
+            new JoinsByLedgerRecordsAlone(),
+            new BadWeek(),
+            new JoinsByLanAlone(),
+            new JoinsByDnsAlone(),
+            new JoinsByBittorrentTrackerAlone(),
+            LyingTracker.hiding(),
+            LyingTracker.inventing(),
+            LyingTracker.omitting(),
+            LyingTracker.hidingWithVaryingStart(),
+            LyingTracker.inventingAsOld(),
+            LyingTracker.inventingWithPrivateAddress(),
+            HonestTracker.forHalfAnHour(),
+            HonestTracker.forADay(),
+            new ColdStartWithTracker(),
+            new CrowdedTracker(),
+            new WarmStart(),
+            new LaptopsMove(),
+            new CapsuleAlone(),
+            new TrackerNeverThere(),
+            SurvivorsReunite.afterRandomCrashes(),
+            SurvivorsReunite.afterCrashOfMostConnected(),
+            new PoisonedTracker(),
+            new RestartEclipse(),
+            SybilsSwallow.arrivingLater(),
+            SybilsSwallow.connectedFirst(),
+            new StandInsServe(),
+            new ValidatorsDecide(),
+            ValidatorsOverloaded.onOrdinaryLinks(),
+            ValidatorsOverloaded.onSlowLinks(),
+            ValidatorsGone.forAMinute(),
+            ValidatorsGone.forAnHour(),
+            ValidatorsGone.forADay(),
+            new ValidatorsRestart(),
+            new ValidatorsLoseDisks(),
+            ValidatorsLate.bySlowComputation(),
+            ValidatorsLate.bySuspension(),
+            FaultsAtRandom.byStake(),
+            FaultsAtRandom.byWork(),
+            FaultsForMonths.forAMonth(),
+            FaultsForMonths.forAYear(),
+            new ValidatorsLeak(),
+            new ValidatorsSplit(),
+            ValidatorsApartForLong.inHalves(),
+            ValidatorsApartForLong.returningApart(),
+            new OperatorsGoOn(),
+            new FalseValidators(),
+            new HollowHeaders(),
+            new WorkWithFinality(),
+            new WorkWithoutVotes(),
+            MajorityAttack.ofHalf(),
+            MajorityAttack.ofTwoThirds(),
+            new BackdatedBranch(),
+            TwoFinalities.byFalseValidators(),
+            TwoFinalities.byLeak(),
+            new ClocksApart(),
+            new ClockAhead(),
+            new MembersOnly(),
+            new InvitationUsedTwice(),
+            new FounderGone(),
+            new RandomAdministration());
+
+    private Scenarios() {}
+
+    /** In the order of {@code kindling lab list}. */
+    public static List<Scenario> all() {
+        return ALL;
+    }
+
+    public static Optional<Scenario> find(String name) {
+        return ALL.stream().filter(scenario -> scenario.name().equals(name)).findFirst();
+    }
+}

@@ -1,0 +1,66 @@
+package org.kindling.peer.shell.disk.store;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.RecentDiskReports;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A data directory, locked and opened by this process: node key, network and ledger. Blocks on the disk. */
+public record OpenFolder(
+        PeerFolder folder, KeyPair key, String apiToken, NetworkSpec spec, Store store, RecentDiskReports reports) {
+    private static final Logger LOG = LoggerFactory.getLogger("org.kindling.peer.disk");
+
+    /** A locked data directory whose network may not be known yet. */
+    public record Locked(PeerFolder folder, KeyPair key, String apiToken, RecentDiskReports reports) {
+        public Optional<NetworkSpec> network() {
+            return folder.networkSpec();
+        }
+
+        public OpenFolder open(NetworkSpec spec, Executor background) throws IOException {
+            return new OpenFolder(folder, key, apiToken, spec, folder.store(spec, background), reports);
+        }
+    }
+
+    /** @param nodeKey the key in an encrypted {@code node.key} */
+    public static Locked open(Path path, Optional<KeyPair> nodeKey) throws IOException {
+        RecentDiskReports reports = new RecentDiskReports(OpenFolder::log, InstantSource.system());
+        PeerFolder folder = PeerFolder.open(path, reports);
+        try {
+            SecureRandom random = new SecureRandom();
+            return new Locked(folder, folder.nodeKey(random, nodeKey), folder.apiToken(random), reports);
+        } catch (IOException | RuntimeException e) {
+            folder.close();
+            throw e;
+        }
+    }
+
+    /** Closes the ledger cleanly, then releases the lock. */
+    public void close() throws IOException {
+        try {
+            store.close();
+        } finally {
+            folder.close();
+        }
+    }
+
+    public NodeId node() {
+        return NodeId.of(key.publicKey());
+    }
+
+    private static void log(DiskReport report) {
+        if (report.isOrdinary()) {
+            LOG.info("{}", report.line());
+        } else {
+            LOG.warn("{}", report.line());
+        }
+    }
+}

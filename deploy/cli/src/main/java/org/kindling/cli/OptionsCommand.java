@@ -1,15 +1,11 @@
 package org.kindling.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.kindling.api.json.JsonName;
 import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.Printer;
@@ -67,42 +63,41 @@ final class OptionsCommand implements Runnable {
             peer.requirePeer();
             peer.forget(forgotten);
             if (printer.isJson()) {
-                printer.json(JsonNodeFactory.instance.objectNode().set("peer", peer.json()));
+                printer.json(new Listing(Optional.empty(), Optional.of(peer.listing())));
             } else {
                 peer.print(printer);
             }
             return;
         }
-        Map<String, List<String>> rows = new TreeMap<>();
+        Map<String, Row> rows = new TreeMap<>();
         collect(spec.root().commandLine(), "", rows);
         Optional<PeerSettings> peer =
                 data.isDefault() && Settings.of(spec).defaultFolder().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new PeerSettings(spec.root(), data.folder()));
         if (printer.isJson()) {
-            ObjectNode shape = json(rows.values());
-            peer.ifPresent(settings -> shape.set("peer", settings.json()));
-            printer.json(shape);
+            printer.json(new Listing(Optional.of(List.copyOf(rows.values())), peer.map(PeerSettings::listing)));
         } else if (isMarkdown) {
             printer.line(markdown(COLUMNS) + "\n" + "|---".repeat(COLUMNS.size()) + "|");
-            rows.values().forEach(row -> printer.line(markdown(row)));
+            rows.values().forEach(row -> printer.line(markdown(row.cells())));
         } else {
-            printer.table(COLUMNS, new ArrayList<>(rows.values()));
+            printer.table(COLUMNS, rows.values().stream().map(Row::cells).toList());
             printer.line("");
             peer.ifPresent(settings -> settings.print(printer));
         }
     }
 
-    private static ObjectNode json(Collection<List<String>> rows) {
-        ObjectNode shape = JsonNodeFactory.instance.objectNode();
-        ArrayNode list = shape.putArray("options");
-        for (List<String> row : rows) {
-            ObjectNode option = list.addObject();
-            for (int i = 0; i < row.size(); i++) {
-                option.put(COLUMNS.get(i), row.get(i));
-            }
+    private record Listing(Optional<List<Row>> options, Optional<PeerSettings.Listing> peer) {}
+
+    private record Row(
+            String command,
+            String flag,
+            String environment,
+            String file,
+            @JsonName("default") String defaultValue) {
+        List<String> cells() {
+            return List.of(command, flag, environment, file, defaultValue);
         }
-        return shape;
     }
 
     private static String markdown(List<String> cells) {
@@ -111,13 +106,13 @@ final class OptionsCommand implements Runnable {
                 .collect(Collectors.joining("|", "|", "|"));
     }
 
-    private static void collect(CommandLine command, String path, Map<String, List<String>> rows) {
+    private static void collect(CommandLine command, String path, Map<String, Row> rows) {
         for (OptionSpec option : command.getCommandSpec().options()) {
             if (!option.hidden() && !option.usageHelp() && !option.versionHelp()) {
                 String defaultText = option.defaultValue() == null ? "" : option.defaultValue();
                 rows.put(
                         path + " " + Settings.name(option),
-                        List.of(
+                        new Row(
                                 path.strip(),
                                 Settings.name(option),
                                 Settings.isSettable(option) ? Settings.variable(option) : "",

@@ -1,9 +1,5 @@
 package org.kindling.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +15,6 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.shell.disk.store.PeerFolder;
-import org.kindling.protocol.Slug;
 import org.kindling.protocol.announce.TrackerUrl;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -65,24 +60,22 @@ record PeerSettings(CommandSpec root, Path folder) {
         return Settings.keys(option);
     }
 
-    ObjectNode json() {
-        ObjectNode shape = JsonNodeFactory.instance
-                .objectNode()
-                .put("data", folder.toString())
-                .put("storedOptions", new StoredOptions(folder).file().toString());
-        ArrayNode list = shape.putArray("settings");
+    /** The options that are set, for {@code --json}. */
+    record Listing(Path data, Path storedOptions, List<Entry> settings) {}
+
+    record Entry(String flag, String value, Settings.Source source, String origin) {}
+
+    Listing listing() {
+        List<Entry> entries = new ArrayList<>();
         for (OptionSpec option : peer().options()) {
             String flag = Settings.name(option);
             Settings.of(root)
                     .find(option, () -> Optional.of(folder))
-                    .filter(setting -> !flag.equals("--data"))
-                    .ifPresent(setting -> list.addObject()
-                            .put("flag", flag)
-                            .put("value", withoutSecrets(flag, setting.value()))
-                            .put("source", Slug.of(setting.source()))
-                            .put("origin", setting.origin()));
+                    .filter(setting -> !flag.equals(Settings.DATA))
+                    .ifPresent(setting -> entries.add(new Entry(
+                            flag, withoutSecrets(flag, setting.value()), setting.source(), setting.origin())));
         }
-        return shape;
+        return new Listing(folder, new StoredOptions(folder).file(), entries);
     }
 
     private static String withoutSecrets(String flag, String value) {
@@ -98,12 +91,9 @@ record PeerSettings(CommandSpec root, Path folder) {
         printer.line("the data directory of a peer ('kindling peer --remember'), its default.");
         printer.line("");
         printer.line("data directory: " + folder);
-        List<List<String>> rows = new ArrayList<>();
-        for (JsonNode setting : json().path("settings")) {
-            rows.add(Stream.of("flag", "value", "origin")
-                    .map(field -> setting.path(field).asText())
-                    .toList());
-        }
+        List<List<String>> rows = listing().settings().stream()
+                .map(entry -> List.of(entry.flag(), entry.value(), entry.origin()))
+                .toList();
         if (rows.isEmpty()) {
             printer.line("no option of its peer is set");
         } else {

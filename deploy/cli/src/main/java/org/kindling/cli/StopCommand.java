@@ -1,7 +1,5 @@
 package org.kindling.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +52,8 @@ final class StopCommand implements Runnable {
 
     private boolean isSignalled;
 
+    private record Result(Path data, boolean wasRunning, Optional<Long> pid) {}
+
     @Override
     public void run() {
         Path folder = data.folder();
@@ -70,18 +70,16 @@ final class StopCommand implements Runnable {
                     ExitCode.USAGE,
                     "'" + folder + "' is not the data directory of a peer or of 'kindling up'; check --data");
         }
-        ObjectNode shape = JsonNodeFactory.instance
-                .objectNode()
-                .put("data", folder.toString())
-                .put("wasRunning", !locked.isEmpty());
         if (locked.isEmpty()) {
-            printer.result(shape, "nothing is running in '" + folder + "'");
+            printer.result(
+                    new Result(folder, /* wasRunning= */ false, Optional.empty()),
+                    "nothing is running in '" + folder + "'");
             return;
         }
         Optional<KindlingProcess> process = isNetwork ? up(locked) : service(folder);
         stop(new StopRequest(own), locked, process);
-        process.ifPresent(ended -> shape.put("pid", ended.handle().pid()));
-        printer.result(shape, "stopped what was running in '" + folder + "'");
+        Optional<Long> pid = process.map(ended -> ended.handle().pid());
+        printer.result(new Result(folder, /* wasRunning= */ true, pid), "stopped what was running in '" + folder + "'");
     }
 
     private static boolean wasUsed(Path folder) {

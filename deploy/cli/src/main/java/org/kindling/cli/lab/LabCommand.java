@@ -1,8 +1,5 @@
 package org.kindling.cli.lab;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.kindling.cli.support.Printer;
@@ -32,7 +29,7 @@ public final class LabCommand {
             footer = "  kindling lab list")
     void list(@Mixin Printer printer) {
         if (printer.isJson()) {
-            printer.json(json());
+            printer.json(listing());
             return;
         }
         List<List<String>> rows = new ArrayList<>();
@@ -42,15 +39,13 @@ public final class LabCommand {
         printer.table(List.of("scenario", "peers", "what happens, and what is checked"), rows);
     }
 
-    private static ObjectNode json() {
-        ObjectNode shape = JsonNodeFactory.instance.objectNode();
-        ArrayNode list = shape.putArray("scenarios");
-        for (Scenario scenario : Scenarios.all()) {
-            list.addObject()
-                    .put("scenario", scenario.name())
-                    .put("peers", scenario.peers())
-                    .put("sentence", scenario.sentence());
-        }
-        return shape;
+    private static Listing listing() {
+        return new Listing(Scenarios.all().stream()
+                .map(scenario -> new Entry(scenario.name(), scenario.peers(), scenario.sentence()))
+                .toList());
     }
+
+    private record Listing(List<Entry> scenarios) {}
+
+    private record Entry(String scenario, int peers, String sentence) {}
 }

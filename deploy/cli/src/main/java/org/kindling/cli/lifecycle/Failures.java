@@ -1,6 +1,5 @@
 package org.kindling.cli.lifecycle;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.kindling.api.json.Json;
 import org.kindling.cli.settings.OptionOrigin;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
@@ -44,6 +44,8 @@ public final class Failures {
     /** Whether the command of this process has {@code --json}; for what ends it from outside. */
     private static volatile boolean isProcessJson;
 
+    private record Interruption(String reason, String detail) {}
+
     private Failures() {}
 
     /** Called before the arguments are parsed. */
@@ -60,10 +62,7 @@ public final class Failures {
     /** With {@code --json}, says that the process was asked to end before its command had finished. */
     public static void interrupted() {
         if (isProcessJson) {
-            System.err.println(JsonNodeFactory.instance
-                    .objectNode()
-                    .put("reason", "interrupted")
-                    .put("detail", "stopped before the command had finished"));
+            System.err.println(Json.write(new Interruption("interrupted", "stopped before the command had finished")));
         }
     }
 

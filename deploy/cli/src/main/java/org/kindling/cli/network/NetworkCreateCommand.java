@@ -1,14 +1,12 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.Count;
@@ -199,10 +197,7 @@ final class NetworkCreateCommand implements Runnable {
 
     private void print(NetworkSpec network, Keys keys, Optional<String> invitation) {
         if (printer.isJson()) {
-            ObjectNode shape = json(network, keys);
-            invitation.ifPresent(text -> shape.put("invitation", text)
-                    .put("invitationLastBlock", InviteOption.lastBlock(network).value()));
-            printer.json(shape);
+            printer.json(result(network, keys, invitation));
             return;
         }
         printer.line("network   " + network.name() + "  " + network.id().hex());
@@ -277,40 +272,34 @@ final class NetworkCreateCommand implements Runnable {
                 : "blocks become final while at most " + absentMax + " of the " + validators + " validators are absent";
     }
 
-    private ObjectNode json(NetworkSpec network, Keys keys) {
-        ObjectNode shape = JsonNodeFactory.instance
-                .objectNode()
-                .put("id", network.id().hex())
-                .put("name", network.name())
-                .put("profile", profile.word())
-                .put("consensus", consensus.word())
-                .put("spec", out.resolve(NetworkFiles.SPEC_FILE).toString())
-                .put("founder", text(keys.founder()))
-                .put("founderUnits", FOUNDER_UNITS)
-                .put("devAccountUnits", DEV_UNITS);
-        ArrayNode validators = shape.putArray("validators");
-        for (int i = 0; i < keys.validators().size(); i++) {
-            validators
-                    .addObject()
-                    .put("file", StakeNetwork.keyFile(out, i + 1).toString())
-                    .put("address", text(keys.validators().get(i)))
-                    .put("staked", StakeNetwork.STAKE_UNITS);
-        }
-        ArrayNode operators = shape.put(
-                        "operatorsNeeded", network.voting().operators().needed())
-                .putArray("operators");
-        for (int i = 0; i < keys.operators().size(); i++) {
-            operators
-                    .addObject()
-                    .put("file", StakeNetwork.operatorFile(out, i + 1).toString())
-                    .put("address", text(keys.operators().get(i)))
-                    .put("units", OPERATOR_UNITS);
-        }
-        ArrayNode accounts = shape.putArray("devAccounts");
-        for (int i = 0; i < devAccounts; i++) {
-            accounts.add(text(NetworkFiles.devKey(network.name(), i)));
-        }
-        return shape;
+    private CreatedNetwork result(NetworkSpec network, Keys keys, Optional<String> invitation) {
+        return new CreatedNetwork(
+                network.id(),
+                network.name(),
+                profile.word(),
+                consensus.word(),
+                out.resolve(NetworkFiles.SPEC_FILE),
+                text(keys.founder()),
+                FOUNDER_UNITS,
+                DEV_UNITS,
+                IntStream.range(0, keys.validators().size())
+                        .mapToObj(i -> new CreatedNetwork.Validator(
+                                StakeNetwork.keyFile(out, i + 1),
+                                text(keys.validators().get(i)),
+                                StakeNetwork.STAKE_UNITS))
+                        .toList(),
+                network.voting().operators().needed(),
+                IntStream.range(0, keys.operators().size())
+                        .mapToObj(i -> new CreatedNetwork.Operator(
+                                StakeNetwork.operatorFile(out, i + 1),
+                                text(keys.operators().get(i)),
+                                OPERATOR_UNITS))
+                        .toList(),
+                IntStream.range(0, devAccounts)
+                        .mapToObj(i -> text(NetworkFiles.devKey(network.name(), i)))
+                        .toList(),
+                invitation,
+                invitation.map(text -> InviteOption.lastBlock(network)));
     }
 
     private String text(KeyPair key) {

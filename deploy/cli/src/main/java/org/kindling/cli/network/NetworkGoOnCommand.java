@@ -1,10 +1,11 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.JsonInline;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
@@ -16,6 +17,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.wallet.FeeOption;
 import org.kindling.cli.wallet.StakeTransactions;
 import org.kindling.cli.wallet.TransactionSender;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
@@ -117,7 +119,7 @@ final class NetworkGoOnCommand implements Runnable {
         show(stuck, recoveryStatement, printer.isJson() ? printer::message : printer::line);
         save(recoveryStatement);
         if (printer.isJson()) {
-            printer.json(shape(stuck, recoveryStatement));
+            printer.json(unsent(stuck, recoveryStatement));
         }
         printer.message("nothing was signed; to sign, if these validators are lost for good, add --operator FILE");
     }
@@ -128,7 +130,7 @@ final class NetworkGoOnCommand implements Runnable {
         save(signed);
         if (stuck.missing(signed) > 0) {
             if (save == null || printer.isJson()) {
-                printer.json(shape(stuck, signed));
+                printer.json(unsent(stuck, signed));
             }
             printer.message("nothing was sent yet; the next operator signs with: kindling network recover "
                     + (save == null
@@ -141,7 +143,7 @@ final class NetworkGoOnCommand implements Runnable {
         TransactionSender.send(transaction, peer, token);
         String id = transaction.id().hex();
         printer.message("logged by the peer; blocks become final again soon after this transaction is in a block");
-        printer.result(shape(stuck, signed).put("id", id), id);
+        printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(transaction.id())), id);
         waiting.untilAfterStall(id, peer, printer);
     }
 
@@ -160,7 +162,15 @@ final class NetworkGoOnCommand implements Runnable {
                 + stuck.operators().needed() + " needed");
     }
 
-    private static ObjectNode shape(StuckNetwork stuck, RecoveryStatement recoveryStatement) {
-        return recoveryStatement.json().put("missing", stuck.missing(recoveryStatement));
+    private static Result unsent(StuckNetwork stuck, RecoveryStatement statement) {
+        return new Result(statement.document(), stuck.missing(statement), Optional.empty());
     }
+
+    /**
+     * The statement, which the next operator can read as a file.
+     *
+     * @param missing operators that must still sign
+     * @param id of the transaction, once it is sent
+     */
+    private record Result(@JsonInline RecoveryStatement.Document statement, int missing, Optional<Hash> id) {}
 }

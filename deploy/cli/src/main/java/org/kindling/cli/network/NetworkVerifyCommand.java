@@ -1,19 +1,20 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
@@ -40,6 +41,11 @@ import picocli.CommandLine.Parameters;
                     + " validators have changed since the network was created, put files from in between first."
         })
 final class NetworkVerifyCommand implements Runnable {
+    /** Holds the largest certificate in hex, also in UTF-16. */
+    private static final int FILE_BYTES_MAX = 5 * CertificateCodec.BYTES_MAX;
+
+    private static final String SAVE = "; save the response of GET /v1/finality/certificate";
+
     @Mixin
     private Printer printer;
 
@@ -54,6 +60,11 @@ final class NetworkVerifyCommand implements Runnable {
     private List<Path> files;
 
     private record Proof(BlockHeader header, Certificate certificate) {}
+
+    /** The part of a {@link org.kindling.api.chain.CertificateAnswer} that is signed; the rest is not trusted. */
+    private record ProofFile(String header, String certificate) {}
+
+    private record Result(long slot, Hash block, int signers, int voters) {}
 
     @Override
     public void run() {
@@ -72,12 +83,7 @@ final class NetworkVerifyCommand implements Runnable {
         int signers = certificate.votes().size();
         int voters = certificate.electorate().keys().size();
         if (printer.isJson()) {
-            printer.json(JsonNodeFactory.instance
-                    .objectNode()
-                    .put("slot", proven.slot().value())
-                    .put("block", proven.block().hex())
-                    .put("signers", signers)
-                    .put("voters", voters));
+            printer.json(new Result(proven.slot().value(), proven.block(), signers, voters));
             return;
         }
         printer.line("final     " + proven.block().hex());
@@ -87,25 +93,26 @@ final class NetworkVerifyCommand implements Runnable {
 
     private static Proof read(Path file) {
         try {
-            JsonNode proof = new ObjectMapper().readTree(file.toFile());
+            ProofFile proof = Json.read(TextFile.read(file, FILE_BYTES_MAX), ProofFile.class);
             return new Proof(
-                    LedgerReader.header(bytes(proof, "header")),
-                    CertificateCodec.certificate(bytes(proof, "certificate")));
+                    LedgerReader.header(Bytes.fromHex(proof.header()).toArray()),
+                    CertificateCodec.certificate(
+                            Bytes.fromHex(proof.certificate()).toArray()));
+        } catch (MalformedJsonException e) {
+            throw e.field().isEmpty() ? unreadable(file, e) : noCertificate(file, e);
         } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "'" + file + "' is not readable JSON; save the response of GET /v1/finality/certificate",
-                    e);
+            throw unreadable(file, e);
         } catch (MalformedException | IllegalArgumentException e) {
-            throw new CommandFailed(
-                    ExitCode.VERIFICATION_FAILED,
-                    "'" + file + "' contains no certificate; save the response of GET /v1/finality/certificate",
-                    e);
+            throw noCertificate(file, e);
         }
     }
 
-    private static byte[] bytes(JsonNode proof, String name) {
-        return Bytes.fromHex(proof.path(name).asText()).toArray();
+    private static CommandFailed unreadable(Path file, Exception cause) {
+        return new CommandFailed(ExitCode.USAGE, "'" + file + "' is not readable JSON" + SAVE, cause);
+    }
+
+    private static CommandFailed noCertificate(Path file, Exception cause) {
+        return new CommandFailed(ExitCode.VERIFICATION_FAILED, "'" + file + "' contains no certificate" + SAVE, cause);
     }
 
     private static LightClient rejected(Path file, Fault fault) {

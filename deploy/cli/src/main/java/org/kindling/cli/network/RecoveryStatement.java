@@ -1,17 +1,13 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NewFile;
@@ -43,16 +39,15 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
 
     public static RecoveryStatement read(Path file) {
         try {
-            RecoveryStatement recoveryStatement = parse(new ObjectMapper().readTree(TextFile.read(file)));
+            RecoveryStatement recoveryStatement =
+                    Json.read(TextFile.read(file), Document.class).statement();
             if (!recoveryStatement.hasValidSignatures()) {
                 throw new CommandFailed(
                         ExitCode.VERIFICATION_FAILED, "'" + file + "' was changed after it was signed" + RESEND);
             }
             return recoveryStatement;
-        } catch (JsonProcessingException | IllegalArgumentException e) {
-            String where = e instanceof JsonProcessingException syntax && syntax.getLocation() != null
-                    ? " (line " + syntax.getLocation().getLineNr() + " is not JSON)"
-                    : "";
+        } catch (MalformedJsonException | IllegalArgumentException e) {
+            String where = e instanceof MalformedJsonException ? " (" + e.getMessage() + ")" : "";
             throw new CommandFailed(
                     ExitCode.VERIFICATION_FAILED,
                     "'" + file + "' is not a statement of 'kindling network recover', or is damaged" + where + RESEND,
@@ -60,24 +55,6 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }
-    }
-
-    private static RecoveryStatement parse(JsonNode json) {
-        List<PublicKey> absent = new ArrayList<>();
-        json.path("absent").forEach(key -> absent.add(PublicKey.fromHex(key.asText())));
-        List<Recovery.Approval> approvals = new ArrayList<>();
-        json.path("approvals")
-                .forEach(approval -> approvals.add(new Recovery.Approval(
-                        PublicKey.fromHex(approval.path("operator").asText()),
-                        Signature.fromHex(approval.path("signature").asText()))));
-        Recovery.Content content = new Recovery.Content(
-                new NetworkId(Hash.fromHex(json.path("network").asText())),
-                json.path("branch").asInt(),
-                new Checkpoint(
-                        Slot.of(json.path("lastFinal").path("slot").asLong()),
-                        Hash.fromHex(json.path("lastFinal").path("block").asText())),
-                absent);
-        return new RecoveryStatement(content, approvals);
     }
 
     private boolean hasValidSignatures() {
@@ -100,25 +77,38 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
         return new Recovery(content, approvals);
     }
 
-    ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put("network", content.network().hex())
-                .put("branch", content.branch());
-        json.putObject("lastFinal")
-                .put("slot", content.lastFinal().slot().value())
-                .put("block", content.lastFinal().block().hex());
-        ArrayNode absent = json.putArray("absent");
-        content.absent().forEach(key -> absent.add(key.hex()));
-        ArrayNode signed = json.putArray("approvals");
-        approvals.forEach(approval -> signed.addObject()
-                .put("operator", approval.operator().hex())
-                .put("signature", approval.signature().hex()));
-        return json;
+    Document document() {
+        return new Document(
+                content.network(),
+                content.branch(),
+                new Document.LastFinal(
+                        content.lastFinal().slot().value(), content.lastFinal().block()),
+                content.absent(),
+                approvals.stream()
+                        .map(approval -> new Document.Approval(
+                                approval.operator(), approval.signature().hex()))
+                        .toList());
     }
 
     /** Writes the statement to a new file, readable by every user. */
     public void write(Path file) {
-        NewFile.write(file, (json().toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8), NewFile.PUBLIC);
+        NewFile.write(file, (Json.writePretty(document()) + "\n").getBytes(StandardCharsets.UTF_8), NewFile.PUBLIC);
+    }
+
+    /** The statement as JSON. */
+    record Document(
+            NetworkId network, int branch, LastFinal lastFinal, List<PublicKey> absent, List<Approval> approvals) {
+        record LastFinal(long slot, Hash block) {}
+
+        record Approval(PublicKey operator, String signature) {}
+
+        RecoveryStatement statement() {
+            Checkpoint checkpoint = new Checkpoint(Slot.of(lastFinal.slot()), lastFinal.block());
+            return new RecoveryStatement(
+                    new Recovery.Content(network, branch, checkpoint, absent),
+                    approvals.stream()
+                            .map(one -> new Recovery.Approval(one.operator(), Signature.fromHex(one.signature())))
+                            .toList());
+        }
     }
 }

@@ -1,10 +1,11 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.util.function.IntConsumer;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.shell.transfer.NetworkFile;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.identity.NetworkId;
 
 /** Prints the progress and the result of an export or import. */
 final class Transfer implements IntConsumer {
@@ -13,6 +14,8 @@ final class Transfer implements IntConsumer {
     private final Printer printer;
     private final String done;
     private int reported;
+
+    private record Result(String name, NetworkId network, long height, Hash block) {}
 
     /** @param done what happens to the blocks, such as {@code exported} */
     Transfer(Printer printer, String done) {
@@ -30,12 +33,7 @@ final class Transfer implements IntConsumer {
 
     static void print(NetworkFile.Summary network, String done, Path target, Printer printer) {
         printer.result(
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("name", network.spec().name())
-                        .put("network", network.spec().id().hex())
-                        .put("height", network.height())
-                        .put("block", network.block().hex()),
+                new Result(network.spec().name(), network.spec().id(), network.height(), network.block()),
                 done + " '" + network.spec().name() + "' ("
                         + network.spec().id().hex() + ") up to height " + network.height() + " to " + target);
     }

@@ -1,6 +1,5 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.kindling.cli.option.FolderOption;
@@ -38,17 +37,14 @@ public final class BackupCommand implements Runnable {
 
     private int reported;
 
+    private record Result(Path copy, long bytes) {}
+
     @Override
     public void run() {
         Path data = directory.folder();
         try {
             long bytes = new PeerBackup(data).copyTo(copy, this::report);
-            printer.result(
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("copy", copy.toString())
-                            .put("bytes", bytes),
-                    "copied " + (bytes >> 10) + " KiB to " + copy);
+            printer.result(new Result(copy, bytes), "copied " + (bytes >> 10) + " KiB to " + copy);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "no backup was made: " + FileFailure.reason(e), e);
         }

@@ -155,7 +155,8 @@ public final class PeersCommand implements Runnable {
                             description = "Node id, IP address or host name, as 'kindling peers bans' lists it.")
                     String subject,
             @Mixin Printer output) {
-        output.result(target.change(token, client -> unban(client, subject)), "unbanned: " + subject);
+        JsonNode answer = target.change(token, client -> unban(client, subject));
+        output.result(answer, "unbanned: " + subject);
     }
 
     /** Rationale: the API accepts any name, so a misspelt one would seem to be unbanned. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.api.json.Answer;
+import org.kindling.api.json.Json;
 import org.kindling.protocol.Printable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -15,12 +17,6 @@ import picocli.CommandLine.Spec;
 
 /** Output of a command, with the option {@code --json}: results on stdout, messages on stderr. */
 public final class Printer {
-    private static final Pattern GRAPHEME = Pattern.compile("\\X");
-
-    /** The large ranges of Unicode TR 11, and the selector that makes a symbol an emoji. */
-    private static final Pattern WIDE = Pattern.compile("[\\u1100-\\u115F\\u2E80-\\uA4CF\\uAC00-\\uD7A3\\uF900-\\uFAFF"
-            + "\\uFE0F\\uFF01-\\uFF60\\x{1F1E6}-\\x{1FAFF}\\x{20000}-\\x{3FFFD}]");
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
@@ -55,6 +51,34 @@ public final class Printer {
     }
 
     /** Prints one of the two, as {@code --json} demands. */
+    public void result(Record value, String text) {
+        if (isJson) {
+            json(value);
+        } else {
+            line(text);
+        }
+    }
+
+    /** As {@link #result(Record, String)}, with the answer of an API as it was received. */
+    public void result(Answer<?> answer, String text) {
+        if (isJson) {
+            json(answer);
+        } else {
+            line(text);
+        }
+    }
+
+    /** Prints a record as {@link Json} writes it. */
+    public void json(Record value) {
+        printJson(Json.writePretty(value));
+    }
+
+    /** Prints the answer of an API as it was received, also with fields that this release does not know. */
+    public void json(Answer<?> answer) {
+        printJson(Json.writePretty(answer));
+    }
+
+    /** As {@link #result(Record, String)}. */
     public void result(JsonNode node, String text) {
         if (isJson) {
             json(node);
@@ -63,12 +87,16 @@ public final class Printer {
         }
     }
 
-    /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
     public void json(JsonNode node) {
-        print(Printable.escaped(node.toPrettyString(), Printer::jsonEscape));
+        printJson(node.toPrettyString());
     }
 
-    /** Jackson has escaped the control characters of ASCII in strings; the remaining ones are layout. */
+    /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
+    private void printJson(String json) {
+        print(Printable.escaped(json, Printer::jsonEscape));
+    }
+
+    /** JSON escapes the control characters of ASCII in strings; the remaining ones are layout. */
     private static String jsonEscape(String character) {
         return character.charAt(0) < ' '
                 ? character
@@ -127,9 +155,30 @@ public final class Printer {
 
     /** Columns on a terminal: one for a letter with its marks, two for East Asian characters and emoji. */
     private static int width(String text) {
-        return GRAPHEME.matcher(text)
-                .results()
-                .mapToInt(grapheme -> WIDE.matcher(grapheme.group()).find() ? 2 : 1)
-                .sum();
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > '~') {
+                return Graphemes.width(text);
+            }
+        }
+        return text.length();
+    }
+
+    /** Loaded only for text beyond ASCII. */
+    private static final class Graphemes {
+        private static final Pattern GRAPHEME = Pattern.compile("\\X");
+
+        /** The large ranges of Unicode TR 11, and the selector that makes a symbol an emoji. */
+        private static final Pattern WIDE =
+                Pattern.compile("[\\u1100-\\u115F\\u2E80-\\uA4CF\\uAC00-\\uD7A3\\uF900-\\uFAFF"
+                        + "\\uFE0F\\uFF01-\\uFF60\\x{1F1E6}-\\x{1FAFF}\\x{20000}-\\x{3FFFD}]");
+
+        private Graphemes() {}
+
+        static int width(String text) {
+            return GRAPHEME.matcher(text)
+                    .results()
+                    .mapToInt(grapheme -> WIDE.matcher(grapheme.group()).find() ? 2 : 1)
+                    .sum();
+        }
     }
 }

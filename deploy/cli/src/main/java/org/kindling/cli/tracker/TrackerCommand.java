@@ -1,7 +1,5 @@
 package org.kindling.cli.tracker;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -257,13 +255,15 @@ public final class TrackerCommand implements Runnable {
                         : "only for this machine; for others, start it with --listen 0.0.0.0:" + url.port());
     }
 
+    private record Started(String tracker, Optional<String> udp, Optional<String> admin, Optional<Path> adminToken) {}
+
     private void announce(Tracker tracker, Optional<TrackerAdministration.Opened> administration, Printer printer) {
         if (isJson) {
-            ObjectNode shape = JsonNodeFactory.instance.objectNode().put("tracker", tracker.url());
-            tracker.udpUrl().ifPresent(url -> shape.put("udp", url));
-            administration.ifPresent(at ->
-                    shape.put("admin", at.url()).put("adminToken", at.token().toString()));
-            printer.json(shape);
+            printer.json(new Started(
+                    tracker.url(),
+                    tracker.udpUrl(),
+                    administration.map(TrackerAdministration.Opened::url),
+                    administration.map(TrackerAdministration.Opened::token)));
             return;
         }
         printer.line("tracker at " + tracker.url());

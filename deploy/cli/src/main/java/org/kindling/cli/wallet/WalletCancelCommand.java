@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.NodeKey;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.NodeKey;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;

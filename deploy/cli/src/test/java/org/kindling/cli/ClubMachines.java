@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.files.PrivateFiles;
-import org.kindling.peer.shell.disk.store.NodeKeyFile;
 
 /** The machines of a club and its tracker, each a separate process. */
 final class ClubMachines implements AutoCloseable {

@@ -9,6 +9,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Passphrase;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.TextFile;
@@ -49,7 +50,9 @@ public final class PassphraseOption {
 
     /** The key in this {@code node.key}; asks for the passphrase only if it is encrypted. */
     public KeyPair readNodeKey(Path file) {
-        return NodeKey.read(file, this::decrypt);
+        KeyPair key = NodeKey.read(file, this::decrypt);
+        SecretFile.warnIfReadableByAll(file);
+        return key;
     }
 
     /** The key in this wallet, or the node key of the peer with this data directory. */

@@ -16,7 +16,6 @@ import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeNetwork;
 import org.kindling.cli.network.StakeOption;
-import org.kindling.cli.option.SlotOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;

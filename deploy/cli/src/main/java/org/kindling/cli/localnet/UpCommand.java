@@ -20,7 +20,6 @@ import org.kindling.cli.localnet.UpNetwork.Member;
 import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeNetwork;
 import org.kindling.cli.network.StakeOption;
-import org.kindling.cli.option.SlotOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;

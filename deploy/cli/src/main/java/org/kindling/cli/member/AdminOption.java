@@ -17,7 +17,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.wallet.WalletFile;
-import org.kindling.peer.shell.disk.store.NodeKeyFile;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Recovery;

@@ -20,7 +20,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Redaction;
 import org.kindling.client.wallet.WalletException;
 import org.kindling.client.wallet.WalletFile;
-import org.kindling.peer.shell.disk.store.NodeKeyFile;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;

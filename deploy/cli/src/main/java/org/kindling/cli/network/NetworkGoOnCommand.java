@@ -10,7 +10,6 @@ import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
-import org.kindling.cli.peer.StuckNetwork;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;

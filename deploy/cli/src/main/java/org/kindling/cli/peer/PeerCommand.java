@@ -15,8 +15,6 @@ import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.PeerFolderProbe;
-import org.kindling.cli.option.ProductionOption;
-import org.kindling.cli.option.SeedOption;
 import org.kindling.cli.option.VerboseOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
-import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;

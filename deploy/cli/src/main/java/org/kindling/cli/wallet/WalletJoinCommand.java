@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.CapsuleArgument;
-import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;

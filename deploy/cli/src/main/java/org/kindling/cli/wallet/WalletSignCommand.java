@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
-import org.kindling.cli.option.FeeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.NetworkFiles;

@@ -19,11 +19,11 @@ import org.kindling.cli.CommandOutput;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.store.NodeKeyFile;
 import org.kindling.tracker.Patience;
 
 /** A private network whose peers and commands run in this process. The peer "me" carries the founding validator. */

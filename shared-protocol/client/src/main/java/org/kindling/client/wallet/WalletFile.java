@@ -2,7 +2,6 @@ package org.kindling.client.wallet;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -49,6 +48,12 @@ public final class WalletFile {
     private static final int CHECK_DIGITS = 8;
     /** Beyond the end of the file, and not the byte that a running validator locks. */
     private static final long LOCK_POSITION = Long.MAX_VALUE - 2;
+
+    /** Refuses an encrypted file. */
+    static final Decryption NO_PASSPHRASE = (wallet, seed) -> {
+        throw new WalletException(
+                Reason.PASSPHRASE, "'" + wallet + "' is encrypted, and its key cannot be used without the passphrase");
+    };
 
     private WalletFile() {}
 
@@ -129,11 +134,7 @@ public final class WalletFile {
 
     /** The key of a wallet that is not encrypted. */
     public static KeyPair read(Path file) {
-        return read(file, (wallet, seed) -> {
-            throw new WalletException(
-                    Reason.PASSPHRASE,
-                    "'" + wallet + "' is encrypted, and its key cannot be used without the passphrase");
-        });
+        return read(file, NO_PASSPHRASE);
     }
 
     /** The key of any wallet. */
@@ -191,16 +192,42 @@ public final class WalletFile {
      * @param action must not open the wallet file, which would release the lock (POSIX, fcntl)
      */
     public static <T> T exclusively(Path file, Supplier<T> action) {
-        try (FileChannel channel = Files.isWritable(file) ? FileChannel.open(file, StandardOpenOption.WRITE) : null) {
-            FileLock lock = channel == null ? null : channel.lock(LOCK_POSITION, 1, false);
-            T result = action.get();
-            if (lock != null) {
-                lock.release();
-            }
-            return result;
+        try {
+            return locked(file, action::get);
         } catch (IOException e) {
-            throw new WalletException(Reason.IO, "'" + file + "' cannot be locked: " + FileFailure.reason(e), e);
+            throw notLocked(file, e);
         }
+    }
+
+    /** As {@link #exclusively}; an {@link IOException} is one of the action. */
+    static <T> T locked(Path file, Wallet.Action<T> action) throws IOException {
+        if (!Files.isWritable(file)) {
+            return action.run();
+        }
+        FileChannel channel = lock(file);
+        try (channel) {
+            return action.run();
+        }
+    }
+
+    /** Closing the channel releases the lock. */
+    private static FileChannel lock(Path file) {
+        try {
+            FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+            try {
+                channel.lock(LOCK_POSITION, 1, false);
+                return channel;
+            } catch (IOException | RuntimeException e) {
+                channel.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw notLocked(file, e);
+        }
+    }
+
+    private static WalletException notLocked(Path file, IOException cause) {
+        return new WalletException(Reason.IO, "'" + file + "' cannot be locked: " + FileFailure.reason(cause), cause);
     }
 
     private static void requirePrivate(Path file) {

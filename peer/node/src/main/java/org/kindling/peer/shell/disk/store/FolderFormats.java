@@ -6,12 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.files.ChecksummedFile;
 import org.kindling.files.NewerFormat;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.peer.shell.disk.log.ChannelFile;
 import org.kindling.peer.shell.disk.log.FrameScan;
 import org.kindling.peer.shell.disk.log.LogFile;
 import org.kindling.peer.shell.disk.log.LogHeader;
-import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.LedgerReader;
 
@@ -28,11 +29,11 @@ final class FolderFormats {
     static void requireKnown(Path folder) throws IOException {
         new NodeKeyFile(folder.resolve(FolderInventory.KEY)).requireKnown();
         for (String name : List.of(FolderInventory.SPEC, FolderInventory.ADDRESSES, FolderInventory.DROPPED)) {
-            SmallFile.requireKnown(folder.resolve(name));
-            SmallFile.requireKnown(folder.resolve(name + SmallFile.OLD));
+            ChecksummedFile.requireKnown(folder.resolve(name));
+            ChecksummedFile.requireKnown(folder.resolve(name + ChecksummedFile.OLD));
         }
         requireKnownSpec(folder.resolve(FolderInventory.SPEC));
-        Optional<byte[]> addresses = SmallFile.content(folder.resolve(FolderInventory.ADDRESSES));
+        Optional<byte[]> addresses = ChecksummedFile.content(folder.resolve(FolderInventory.ADDRESSES));
         if (addresses.isPresent()) {
             AddressBookFile.requireKnown(folder.resolve(FolderInventory.ADDRESSES), addresses.get());
         }
@@ -41,7 +42,7 @@ final class FolderFormats {
     }
 
     private static void requireKnownSpec(Path file) throws NewerFormat {
-        Optional<byte[]> spec = SmallFile.content(file);
+        Optional<byte[]> spec = ChecksummedFile.content(file);
         try {
             if (spec.isPresent()) {
                 LedgerReader.networkSpec(spec.get());

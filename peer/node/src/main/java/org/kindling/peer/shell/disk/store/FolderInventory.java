@@ -7,9 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.kindling.files.ChecksummedFile;
 import org.kindling.files.FolderLock;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.peer.shell.disk.DiskReport;
-import org.kindling.peer.shell.disk.log.SmallFile;
 
 /**
  * Checks which of the files that belong together exist in a data directory.
@@ -20,7 +21,7 @@ import org.kindling.peer.shell.disk.log.SmallFile;
  * @param folder data directory, before this start changes it
  */
 record FolderInventory(Path folder) {
-    static final String KEY = "node.key";
+    static final String KEY = NodeKeyFile.NAME;
     static final String SPEC = "network.spec";
     static final String BLOCKS = "blocks.log";
     static final String OWN = "own.log";
@@ -30,7 +31,7 @@ record FolderInventory(Path folder) {
 
     /** Names of existing files that are created after the key, and show that a peer has used this directory. */
     List<String> tracesOfPeer() {
-        return List.of(SPEC, SPEC + SmallFile.OLD, BLOCKS).stream()
+        return List.of(SPEC, SPEC + ChecksummedFile.OLD, BLOCKS).stream()
                 .filter(this::has)
                 .toList();
     }
@@ -65,7 +66,7 @@ record FolderInventory(Path folder) {
         if (existing.isEmpty()) {
             return;
         }
-        if (!has(SPEC) && !has(SPEC + SmallFile.OLD)) {
+        if (!has(SPEC) && !has(SPEC + ChecksummedFile.OLD)) {
             reports.accept(missing(SPEC, existing, "it is written again from the network given at this start"));
         }
         if (!has(BLOCKS)) {

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.kindling.files.ChecksummedFile;
 import org.kindling.files.Draft;
 import org.kindling.files.PrivateFiles;
-import org.kindling.peer.shell.disk.log.SmallFile;
 
 /**
  * Copies the data directory of a peer, which may be running. The copy is a data directory itself.
@@ -31,7 +31,10 @@ public record PeerBackup(Path data) {
     private static final List<String> FOLDERS = List.of(FolderInventory.SNAPSHOTS, "frozen");
     private static final List<String> LOGS = List.of(FolderInventory.BLOCKS, FolderInventory.OWN);
     private static final List<String> LEDGER = List.of(
-            FolderInventory.SPEC, FolderInventory.SPEC + SmallFile.OLD, FolderInventory.BLOCKS, FolderInventory.OWN);
+            FolderInventory.SPEC,
+            FolderInventory.SPEC + ChecksummedFile.OLD,
+            FolderInventory.BLOCKS,
+            FolderInventory.OWN);
     private static final Pattern NEEDLESS =
             Pattern.compile("lock|api\\.url|backup\\.mark|.*\\.new|.*\\.(torn|corrupt)-[0-9]+");
     private static final long CHUNK_BYTES = 16 << 20;

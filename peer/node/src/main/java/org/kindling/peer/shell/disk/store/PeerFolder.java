@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.kindling.files.BearerToken;
 import org.kindling.files.FolderLock;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.ChannelFile;

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.disk.store;
+package org.kindling.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -6,9 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.kindling.files.NewerFormat;
-import org.kindling.files.PrivateFiles;
-import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
@@ -23,6 +20,9 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param path the file
  */
 public record NodeKeyFile(Path path) {
+    /** The name of the file in a data directory. */
+    public static final String NAME = "node.key";
+
     private static final int ENCRYPTED = 2;
     private static final int ENCRYPTED_BYTES = PublicKey.SIZE
             + 2 * Integer.BYTES
@@ -32,25 +32,25 @@ public record NodeKeyFile(Path path) {
 
     /** The file of the peer with this data directory. */
     public static NodeKeyFile in(Path data) {
-        return new NodeKeyFile(data.resolve(FolderInventory.KEY));
+        return new NodeKeyFile(data.resolve(NAME));
     }
 
     /** Whether a file is a node key by its name. */
     public static boolean isNamed(Path file) {
-        return file.endsWith(FolderInventory.KEY);
+        return file.endsWith(NAME);
     }
 
     /** The key, if it is not encrypted; empty if it is, or if the file is missing or damaged. */
     public Optional<KeyPair> plain() {
-        return SmallFile.content(path)
-                .or(() -> encrypted().isPresent() ? Optional.empty() : SmallFile.content(old()))
+        return ChecksummedFile.content(path)
+                .or(() -> encrypted().isPresent() ? Optional.empty() : ChecksummedFile.content(old()))
                 .filter(seed -> seed.length == KeyPair.SEED_SIZE)
                 .map(seed -> KeyPair.fromSeed(Bytes.wrap(seed)));
     }
 
     /** The key, if it is encrypted; empty if it is not, or if the file is missing or damaged. */
     public Optional<EncryptedSeed> encrypted() {
-        return SmallFile.content(path, ENCRYPTED)
+        return ChecksummedFile.content(path, ENCRYPTED)
                 .filter(content -> content.length == ENCRYPTED_BYTES)
                 .map(NodeKeyFile::decode)
                 .filter(seed -> seed.cost().isUsable());
@@ -63,8 +63,8 @@ public record NodeKeyFile(Path path) {
 
     /** @throws NewerFormat if a later version wrote this file */
     public void requireKnown() throws NewerFormat {
-        SmallFile.requireKnown(path, ENCRYPTED);
-        SmallFile.requireKnown(old(), ENCRYPTED);
+        ChecksummedFile.requireKnown(path, ENCRYPTED);
+        ChecksummedFile.requireKnown(old(), ENCRYPTED);
     }
 
     /**
@@ -73,9 +73,10 @@ public record NodeKeyFile(Path path) {
      */
     public void replace(KeyPair key, Optional<char[]> passphrase, SecureRandom random) throws IOException {
         byte[] content = passphrase
-                .map(text -> SmallFile.encoded(
+                .map(text -> ChecksummedFile.encoded(
                         ENCRYPTED, encode(EncryptedSeed.of(key, text, EncryptedSeed.Cost.STANDARD, random))))
-                .orElseGet(() -> SmallFile.encoded(SmallFile.VERSION, key.seed().toArray()));
+                .orElseGet(() -> ChecksummedFile.encoded(
+                        ChecksummedFile.VERSION, key.seed().toArray()));
         PrivateFiles.rewriteForOwner(path, content);
         if (Files.deleteIfExists(old())) {
             PrivateFiles.syncFolder(path);
@@ -83,7 +84,7 @@ public record NodeKeyFile(Path path) {
     }
 
     private Path old() {
-        return path.resolveSibling(path.getFileName() + SmallFile.OLD);
+        return path.resolveSibling(path.getFileName() + ChecksummedFile.OLD);
     }
 
     private static byte[] encode(EncryptedSeed seed) {

@@ -1,17 +1,15 @@
-package org.kindling.cli.key;
+package org.kindling.client.wallet;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.SecretFile;
-import org.kindling.client.wallet.WalletFile;
+import org.kindling.client.wallet.WalletException.Reason;
 import org.kindling.files.FileFailure;
 import org.kindling.files.NewerFormat;
-import org.kindling.peer.shell.disk.store.NodeKeyFile;
+import org.kindling.files.NodeKeyFile;
+import org.kindling.files.PrivateFiles;
 import org.kindling.protocol.crypto.KeyPair;
 
 /** The node key of a peer, which can have a passphrase like a wallet. */
@@ -27,11 +25,11 @@ public final class NodeKey {
         return Files.isDirectory(path) ? NodeKeyFile.in(path).path() : path;
     }
 
-    static boolean isEncrypted(Path data) {
+    public static boolean isEncrypted(Path data) {
         return NodeKeyFile.in(data).encrypted().isPresent();
     }
 
-    static KeyPair read(Path path, WalletFile.Decryption decryption) {
+    public static KeyPair read(Path path, WalletFile.Decryption decryption) {
         NodeKeyFile file = new NodeKeyFile(path);
         requireUsable(path);
         Optional<KeyPair> plain = file.plain();
@@ -41,8 +39,8 @@ public final class NodeKey {
         return file.encrypted()
                 .flatMap(seed -> Optional.of(decryption.open(path, seed))
                         .filter(key -> key.publicKey().equals(seed.publicKey())))
-                .orElseThrow(() -> new CommandFailed(
-                        ExitCode.REFUSED, "'" + path + "' is damaged; restore it from a backup of the data directory"));
+                .orElseThrow(() -> new WalletException(
+                        Reason.INVALID, "'" + path + "' is damaged; restore it from a backup of the data directory"));
     }
 
     /** Replaces the file, which then has this passphrase, or none. A crash leaves the old or the new file. */
@@ -50,25 +48,25 @@ public final class NodeKey {
         try {
             new NodeKeyFile(path).replace(key, passphrase, new SecureRandom());
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + path + "' cannot be written: " + FileFailure.reason(e), e);
+            throw new WalletException(Reason.IO, "'" + path + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 
     private static void requireUsable(Path path) {
         if (!Files.exists(path)) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "'" + path + "' does not exist; a peer creates its key at its first start");
+            throw new WalletException(
+                    Reason.MISSING, "'" + path + "' does not exist; a peer creates its key at its first start");
         }
         if (!Files.isReadable(path)) {
-            throw new CommandFailed(ExitCode.FAILED, FileFailure.forbidden(path));
+            throw new WalletException(Reason.IO, FileFailure.forbidden(path));
         }
         try {
             new NodeKeyFile(path).requireKnown();
-            SecretFile.requirePrivate(path);
+            PrivateFiles.requirePrivate(path);
         } catch (NewerFormat e) {
-            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
+            throw new WalletException(Reason.INVALID, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.REFUSED, FileFailure.reason(e), e);
+            throw new WalletException(Reason.NOT_PRIVATE, FileFailure.reason(e), e);
         }
     }
 }

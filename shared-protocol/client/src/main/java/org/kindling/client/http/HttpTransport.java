@@ -1,0 +1,169 @@
+package org.kindling.client.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends HTTP requests to one server, over connections that the JDK keeps alive.
+ *
+ * <p>It uses no proxy and follows no redirect, so that the token reaches only this server. It never sends a change
+ * twice.
+ *
+ * <p>Rationale for {@link HttpURLConnection}: {@code java.net.http} takes longer to load than a whole command may.
+ */
+final class HttpTransport {
+    /** Longest answer; a full block in JSON is a small part of it. */
+    static final int ANSWER_BYTES_MAX = 64 << 20;
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    private static final int BUFFER_BYTES = 8 << 10;
+
+    private final String base;
+    private final ServerKind kind;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
+    record Response(int status, byte[] body) {}
+
+    HttpTransport(String base, ServerKind kind) {
+        this.base = base;
+        this.kind = kind;
+    }
+
+    /**
+     * @param target path and query, encoded
+     * @param token empty to send none
+     * @param body JSON; ignored for GET
+     */
+    Response send(String method, String target, String token, byte[] body, Duration timeout) throws IOException {
+        HttpURLConnection connection = connect(method, target, token, body.length, timeout);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try {
+            if (connection.getDoOutput()) {
+                try (OutputStream out = connection.getOutputStream()) {
+                    out.write(body);
+                }
+            }
+            return response(connection, deadline);
+        } catch (IOException e) {
+            connection.disconnect();
+            throw unanswered(e);
+        }
+    }
+
+    /** Starts a GET whose answer has no end; the timeout applies to each read. The caller disconnects. */
+    HttpURLConnection open(String target, String token, Duration timeout) throws IOException {
+        return connect("GET", target, token, 0, timeout);
+    }
+
+    private HttpURLConnection connect(String method, String target, String token, int bodyBytes, Duration timeout)
+            throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted while waiting for " + base);
+        }
+        HttpURLConnection connection = (HttpURLConnection) url(target).openConnection(Proxy.NO_PROXY);
+        connection.setRequestMethod(method);
+        connection.setInstanceFollowRedirects(false);
+        connection.setUseCaches(false);
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+        connection.setReadTimeout((int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis())));
+        connection.setRequestProperty("Accept", "application/json, */*");
+        connection.setRequestProperty("Prefer", "handling=strict");
+        if (!token.isEmpty()) {
+            connection.setRequestProperty("Authorization", "Bearer " + token);
+        }
+        if (!method.equals("GET")) {
+            connection.setRequestProperty("Content-Type", "application/json");
+            connection.setDoOutput(true);
+            // Without a fixed length, the JDK silently repeats a request whose answer is lost.
+            connection.setFixedLengthStreamingMode(bodyBytes);
+        }
+        try {
+            connection.connect();
+            return connection;
+        } catch (IOException e) {
+            throw new UnreachableException(notConnected(e), /* isUnsent= */ true, e);
+        }
+    }
+
+    private URL url(String target) throws IOException {
+        try {
+            URI uri = new URI(base + target);
+            if (("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))
+                    && uri.getHost() != null
+                    && uri.getPort() <= Character.MAX_VALUE) {
+                return uri.toURL();
+            }
+            throw new URISyntaxException(base, "not an HTTP URL");
+        } catch (URISyntaxException e) {
+            throw new IOException("'" + base + "' is not the URL of an API; use the form http://host:port", e);
+        }
+    }
+
+    /** Reads the whole answer, after which the connection can serve another request. */
+    static Response response(HttpURLConnection connection, long deadlineNanos) throws IOException {
+        int status = connection.getResponseCode();
+        if (status < 0) {
+            throw new IOException("not HTTP");
+        }
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (@Nullable
+                InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST
+                        ? connection.getInputStream()
+                        : connection.getErrorStream()) {
+            if (in == null) {
+                return new Response(status, body.toByteArray());
+            }
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                body.write(buffer, 0, length);
+                if (body.size() > ANSWER_BYTES_MAX) {
+                    throw new IOException("the answer is longer than " + ANSWER_BYTES_MAX + " bytes");
+                }
+                if (System.nanoTime() - deadlineNanos > 0) {
+                    throw new SocketTimeoutException("the answer arrives too slowly");
+                }
+            }
+        }
+        if (body.size() < connection.getContentLengthLong()) {
+            throw new IOException("the answer is shorter than its Content-Length");
+        }
+        return new Response(status, body.toByteArray());
+    }
+
+    private String notConnected(IOException cause) {
+        if (cause instanceof SocketTimeoutException) {
+            return tooSlow();
+        }
+        if (cause instanceof SSLException) {
+            return "no secure connection to the " + kind.noun() + " at " + base + " (" + cause.getMessage()
+                    + "); check its certificate, and that it serves https";
+        }
+        return "no " + kind.noun() + " answers at " + base + "; "
+                + (cause instanceof UnknownHostException ? "the host is unknown; check its name" : kind.hint());
+    }
+
+    /** The failure of a request that the server may have received. */
+    UnreachableException unanswered(Exception cause) {
+        String message = cause instanceof SocketTimeoutException
+                ? tooSlow()
+                : "the response of " + base + " ended early, or it is not the API of a " + kind.noun();
+        return new UnreachableException(message, /* isUnsent= */ false, cause);
+    }
+
+    private String tooSlow() {
+        return "the " + kind.noun() + " at " + base + " does not answer in time; it may be busy";
+    }
+}

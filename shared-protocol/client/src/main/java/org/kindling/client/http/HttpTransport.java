@@ -32,23 +32,25 @@ final class HttpTransport {
     private static final int BUFFER_BYTES = 8 << 10;
 
     private final String base;
+    private final String token;
     private final ServerKind kind;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
     record Response(int status, byte[] body) {}
 
-    HttpTransport(String base, ServerKind kind) {
+    /** @param token empty to send none */
+    HttpTransport(String base, String token, ServerKind kind) {
+        this.token = token;
         this.base = base;
         this.kind = kind;
     }
 
     /**
      * @param target path and query, encoded
-     * @param token empty to send none
      * @param body JSON; ignored for GET
      */
-    Response send(String method, String target, String token, byte[] body, Duration timeout) throws IOException {
-        HttpURLConnection connection = connect(method, target, token, body.length, timeout);
+    Response send(String method, String target, byte[] body, Duration timeout) throws IOException {
+        HttpURLConnection connection = connect(method, target, body.length, timeout);
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             if (connection.getDoOutput()) {
@@ -64,11 +66,11 @@ final class HttpTransport {
     }
 
     /** Starts a GET whose answer has no end; the timeout applies to each read. The caller disconnects. */
-    HttpURLConnection open(String target, String token, Duration timeout) throws IOException {
-        return connect("GET", target, token, 0, timeout);
+    HttpURLConnection open(String target, Duration timeout) throws IOException {
+        return connect("GET", target, 0, timeout);
     }
 
-    private HttpURLConnection connect(String method, String target, String token, int bodyBytes, Duration timeout)
+    private HttpURLConnection connect(String method, String target, int bodyBytes, Duration timeout)
             throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted while waiting for " + base);
@@ -164,6 +166,11 @@ final class HttpTransport {
     }
 
     private String tooSlow() {
-        return "the " + kind.noun() + " at " + base + " does not answer in time; it may be busy";
+        return this + " does not answer in time; it may be busy";
+    }
+
+    @Override
+    public String toString() {
+        return "the " + kind.noun() + " at " + base;
     }
 }

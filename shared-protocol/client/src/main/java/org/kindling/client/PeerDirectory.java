@@ -1,0 +1,75 @@
+package org.kindling.client;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.client.http.RouteClient.Location;
+import org.kindling.client.http.UnreachableException;
+import org.kindling.files.FileFailure;
+import org.kindling.files.NodeKeyFile;
+import org.kindling.files.ShellQuoting;
+import org.kindling.files.TextFile;
+import org.kindling.protocol.identity.NodeId;
+
+/** The data directory of a peer on this machine, which has the URL and the token of its API while it runs. */
+public record PeerDirectory(Path path) {
+    public static final String URL_FILE = "api.url";
+    public static final String TOKEN_FILE = "api.token";
+
+    /** Empty if no peer has run in this directory. */
+    public Optional<NodeId> nodeId() {
+        return NodeKeyFile.in(path).publicKey().map(NodeId::of);
+    }
+
+    /**
+     * Where the peer listens now.
+     *
+     * <p>The token is given only after the peer at the URL has named the node id of this directory. Rationale: after a
+     * crash another peer may listen on the same port.
+     */
+    Location locate(boolean needsToken) throws UnreachableException {
+        String url = read(URL_FILE);
+        if (!needsToken) {
+            return new Location(url, "");
+        }
+        String token = read(TOKEN_FILE).toLowerCase(Locale.ROOT);
+        NodeId answering;
+        try {
+            answering = PeerClient.of(url).status().node();
+        } catch (IOException e) {
+            throw unsent(String.valueOf(e.getMessage()), e instanceof UnreachableException ? e.getCause() : e);
+        }
+        if (!nodeId().equals(Optional.of(answering))) {
+            throw unsent(
+                    "another peer than that of '" + path + "' answers at " + url + "; restart the peer: " + start(),
+                    null);
+        }
+        return new Location(url, token);
+    }
+
+    private String read(String name) throws UnreachableException {
+        Path file = path.resolve(name);
+        try {
+            return TextFile.value(file);
+        } catch (NoSuchFileException e) {
+            throw unsent(
+                    nodeId().isPresent()
+                            ? "the peer in '" + path + "' is not running; start it: " + start()
+                            : "'" + file + "' does not exist; is '" + path + "' the data directory of a running peer?",
+                    e);
+        } catch (IOException e) {
+            throw unsent("'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        }
+    }
+
+    private String start() {
+        return "kindling peer --data " + ShellQuoting.word(path.toString());
+    }
+
+    private static UnreachableException unsent(String message, @Nullable Throwable cause) {
+        return new UnreachableException(message, /* isUnsent= */ true, cause);
+    }
+}

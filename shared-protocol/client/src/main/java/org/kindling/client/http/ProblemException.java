@@ -1,0 +1,52 @@
+package org.kindling.client.http;
+
+import java.io.IOException;
+import org.kindling.api.json.Answer;
+import org.kindling.api.problem.ProblemDetails;
+import org.kindling.protocol.Fault;
+
+/** The server has answered with a problem (RFC 9457). The message is its {@code detail}. */
+public final class ProblemException extends IOException {
+    /** The code of an answer that is no problem document, as from a proxy or another program. */
+    public static final String UNKNOWN = "unknown";
+
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final transient Answer<ProblemDetails> problem;
+
+    ProblemException(int status, Answer<ProblemDetails> problem) {
+        super(problem.value().detail());
+        this.status = status;
+        this.problem = problem;
+    }
+
+    /** The HTTP status. */
+    public int status() {
+        return status;
+    }
+
+    /** The kind of problem, such as {@code balance-too-low} or {@code unavailable}. */
+    public String fault() {
+        return problem().fault().orElseGet(this::code);
+    }
+
+    /** The most exact code that the server names, such as {@code syncing}. */
+    public String code() {
+        return problem().code();
+    }
+
+    public boolean is(Fault fault) {
+        return fault().equals(fault.slug());
+    }
+
+    /** The problem with the values of its code, such as {@code missingNonce}. */
+    public ProblemDetails problem() {
+        return problem.value();
+    }
+
+    /** The problem with its JSON as it was received. */
+    public Answer<ProblemDetails> answer() {
+        return problem;
+    }
+}

@@ -1,0 +1,201 @@
+package org.kindling.client.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Optional;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.ApiRoute.Target;
+import org.kindling.api.json.Answer;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.problem.ProblemDetails;
+import org.kindling.client.http.HttpTransport.Response;
+import org.kindling.protocol.Check;
+
+/**
+ * Calls the routes of a peer or a tracker by their descriptors, such as {@code call(PeerRoutes.BLOCK.at("7"))}.
+ *
+ * <p>Thread-safe. Every call blocks, and throws a {@link ProblemException} if the server refuses, and an {@link
+ * UnreachableException} if there is no usable answer within ten seconds. A change is sent once. A read is repeated for
+ * ten seconds while the index of a peer is incomplete.
+ */
+public class RouteClient {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** Three times the interval of a peer's signs of life. */
+    private static final Duration STREAM_SILENCE_MAX = Duration.ofSeconds(30);
+
+    private static final int INDEXING_RETRIES_MAX = 10;
+    private static final Duration INDEXING_INTERVAL = Duration.ofSeconds(1);
+    private static final String INDEXING = "indexing";
+
+    private final Locator locator;
+    private final ServerKind kind;
+
+    /**
+     * Where a server listens.
+     *
+     * @param url {@code http://host:port}, or with {@code https}
+     * @param token empty to send none
+     */
+    public record Location(String url, String token) {
+        public Location {
+            url = url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+            token = token.strip();
+            for (int i = 0; i < token.length(); i++) {
+                Check.argument(token.charAt(i) > ' ' && token.charAt(i) <= '~', "a token is one word in ASCII");
+            }
+        }
+
+        /** Without the token. */
+        @Override
+        public String toString() {
+            return url;
+        }
+    }
+
+    /** Finds the server before each request. */
+    @FunctionalInterface
+    public interface Locator {
+        Location locate(boolean needsToken) throws IOException;
+    }
+
+    /** @param token sent with every request, unless it is empty */
+    public RouteClient(String url, String token, ServerKind kind) {
+        this(fixed(new Location(url, token)), kind);
+    }
+
+    protected RouteClient(Locator locator, ServerKind kind) {
+        this.locator = locator;
+        this.kind = kind;
+    }
+
+    private static Locator fixed(Location location) {
+        return needsToken -> location;
+    }
+
+    /** The URL of the server, without a slash at its end. */
+    public final String url() throws IOException {
+        return locator.locate(false).url();
+    }
+
+    /** Calls a route without a body. */
+    public final <A> A call(Target<Void, A> target) throws IOException {
+        ApiRoute<Void, A> route = target.route();
+        if (route.mediaType().equals(ApiRoute.JSON)) {
+            return answer(target).value();
+        }
+        Check.argument(route.answer() == byte[].class || route.answer() == String.class, "%s is a stream", route);
+        byte[] body = send(transport(locator.locate(route.needsToken())), target, new byte[0]);
+        return route.answer().cast(route.answer() == String.class ? new String(body, UTF_8) : body);
+    }
+
+    /** Calls a route with a body. */
+    public final <Q, A> A call(Target<Q, A> target, Q request) throws IOException {
+        return answer(target, request).value();
+    }
+
+    /** As {@link #call(Target)}, and keeps the JSON, with the fields of later releases. */
+    public final <A> Answer<A> answer(Target<Void, A> target) throws IOException {
+        ApiRoute.Method method = target.route().method();
+        boolean hasBody = method == ApiRoute.Method.POST || method == ApiRoute.Method.PUT;
+        return exchange(target, (hasBody ? "{}" : "").getBytes(UTF_8));
+    }
+
+    /** As {@link #call(Target, Object)}, and keeps the JSON. */
+    public final <Q, A> Answer<A> answer(Target<Q, A> target, Q request) throws IOException {
+        return exchange(target, Json.writeBytes(request));
+    }
+
+    /** As {@link #call(Target)}; empty if the resource does not exist, or the server is too old for the route. */
+    public final <A> Optional<A> find(Target<Void, A> target) throws IOException {
+        return findAnswer(target).map(Answer::value);
+    }
+
+    /** As {@link #find}, and keeps the JSON. */
+    public final <A> Optional<Answer<A>> findAnswer(Target<Void, A> target) throws IOException {
+        try {
+            return Optional.of(answer(target));
+        } catch (ProblemException e) {
+            if (e.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Opens a stream of server-sent events; it has all events from the return of this method on. */
+    public final <E> EventReader<E> stream(Target<Void, E> target) throws IOException {
+        HttpTransport transport = transport(locator.locate(target.route().needsToken()));
+        HttpURLConnection connection = transport.open(target.uri(), STREAM_SILENCE_MAX);
+        Response refusal;
+        try {
+            if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
+                return new EventReader<>(connection, target.route().answer(), transport.toString());
+            }
+            refusal = HttpTransport.response(connection, System.nanoTime() + TIMEOUT.toNanos());
+        } catch (IOException e) {
+            connection.disconnect();
+            throw transport.unanswered(e);
+        }
+        throw problem(refusal);
+    }
+
+    private HttpTransport transport(Location location) {
+        return new HttpTransport(location.url(), location.token(), kind);
+    }
+
+    private <A> Answer<A> exchange(Target<?, A> target, byte[] request) throws IOException {
+        HttpTransport transport = transport(locator.locate(target.route().needsToken()));
+        byte[] body = send(transport, target, request);
+        try {
+            return Json.readAnswer(body, target.route().answer());
+        } catch (MalformedJsonException e) {
+            throw new UnreachableException(
+                    "the answer of " + transport + " to " + target.route() + " cannot be read: " + e.getMessage()
+                            + "; check that this is the API of a " + kind.noun(),
+                    /* isUnsent= */ false,
+                    e);
+        }
+    }
+
+    private byte[] send(HttpTransport transport, Target<?, ?> target, byte[] request) throws IOException {
+        ApiRoute.Method method = target.route().method();
+        for (int retries = 0; ; retries++) {
+            Response response = transport.send(method.name(), target.uri(), request, TIMEOUT);
+            if (response.status() / 100 == 2) {
+                return response.body();
+            }
+            ProblemException problem = problem(response);
+            if (method != ApiRoute.Method.GET || !problem.code().equals(INDEXING) || retries == INDEXING_RETRIES_MAX) {
+                throw problem;
+            }
+            new Backoff(INDEXING_INTERVAL, INDEXING_INTERVAL).pause();
+        }
+    }
+
+    private ProblemException problem(Response response) throws MalformedJsonException {
+        int status = response.status();
+        try {
+            return new ProblemException(status, Json.readAnswer(response.body(), ProblemDetails.class));
+        } catch (MalformedJsonException noProblem) {
+            // The JDK discards the body of a 401 to a request that it may not repeat.
+            BareProblem bare = status == HttpURLConnection.HTTP_UNAUTHORIZED
+                    ? new BareProblem(status, "the token is missing or wrong; send " + kind.token(), "token")
+                    : new BareProblem(
+                            status,
+                            "HTTP status " + status + " from what does not look like a " + kind.noun() + "'s API",
+                            ProblemException.UNKNOWN);
+            return new ProblemException(status, Answer.of(bare).as(ProblemDetails.class));
+        }
+    }
+
+    /** A problem of which only the HTTP status is known. */
+    record BareProblem(String type, String title, int status, String detail, String fault) {
+        BareProblem(int status, String detail, String fault) {
+            this("about:blank", "HTTP status " + status, status, detail, fault);
+        }
+    }
+}

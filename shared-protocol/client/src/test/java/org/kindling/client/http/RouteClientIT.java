@@ -1,0 +1,139 @@
+package org.kindling.client.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.ledger.AccountAnswer;
+
+final class RouteClientIT {
+    private static final String ACCOUNT =
+            "{\"address\":\"kd1\",\"balance\":25,\"nonce\":0,\"nextNonce\":1,\"later\":true}";
+
+    private final HttpServer server;
+    private final RouteClient client;
+    private final List<HttpExchange> requests = new CopyOnWriteArrayList<>();
+
+    RouteClientIT() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server.start();
+        client = new RouteClient("http://127.0.0.1:" + server.getAddress().getPort() + "/", "secret", ServerKind.PEER);
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    @Test
+    void answersAreTypedKeepLaterFieldsAndShareOneConnection() throws IOException {
+        serve(exchange -> answer(exchange, 200, ACCOUNT));
+
+        assertThat(client.call(PeerRoutes.ACCOUNT.at("kd1"))).isEqualTo(new AccountAnswer("kd1", 25, 0, 1));
+        assertThat(client.answer(PeerRoutes.ACCOUNT.at("kd1")).text()).isEqualTo(ACCOUNT);
+
+        assertThat(requests.get(1).getRemoteAddress()).isEqualTo(requests.get(0).getRemoteAddress());
+    }
+
+    @Test
+    void aChangeWhoseAnswerIsLostIsSentOnceAndMayHaveTakenEffect() {
+        serve(HttpExchange::close);
+
+        assertThatExceptionOfType(UnreachableException.class)
+                .isThrownBy(() -> client.call(PeerRoutes.START_MINING.at()))
+                .matches(failure -> !failure.isUnsent(), "may have been received");
+        assertThatExceptionOfType(UnreachableException.class)
+                .isThrownBy(() -> client.call(PeerRoutes.STOP_MINING.at()));
+
+        assertThat(requests).extracting(HttpExchange::getRequestMethod).containsExactly("POST", "DELETE");
+    }
+
+    @Test
+    void theTokenFollowsNoRedirect() {
+        serve(exchange -> {
+            exchange.getResponseHeaders().add("Location", "/elsewhere");
+            answer(exchange, 307, "moved");
+        });
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> client.call(PeerRoutes.HEAD.at()))
+                .withMessageContaining("307");
+
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void aWrongTokenIsAProblemThatSaysWhereTheTokenIs() {
+        serve(exchange -> answer(exchange, 401, "{}"));
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> client.call(PeerRoutes.START_MINING.at()))
+                .withMessageContaining("api.token")
+                .matches(problem -> problem.status() == 401 && problem.code().equals("token"));
+    }
+
+    @Test
+    void anAnswerOfAnotherProgramIsNoResult() {
+        serve(exchange -> answer(exchange, 200, "{\"address\":\"kd1\"}"));
+
+        assertThatExceptionOfType(UnreachableException.class)
+                .isThrownBy(() -> client.call(PeerRoutes.ACCOUNT.at("kd1")))
+                .withMessageContaining(".balance is missing");
+    }
+
+    @Test
+    void anEndlessAnswerIsCutOff() {
+        serve(exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            while (true) {
+                exchange.getResponseBody().write(new byte[1 << 20]);
+            }
+        });
+
+        assertThatExceptionOfType(UnreachableException.class).isThrownBy(() -> client.call(PeerRoutes.HEAD.at()));
+    }
+
+    @Test
+    void aStoppedServerHasCertainlyReceivedNothing() {
+        server.stop(0);
+
+        assertThatExceptionOfType(UnreachableException.class)
+                .isThrownBy(() -> client.call(PeerRoutes.START_MINING.at()))
+                .withMessageContaining("no peer answers at")
+                .matches(UnreachableException::isUnsent);
+    }
+
+    @Test
+    void aTokenWithALineBreakIsRefusedWithoutBeingRepeated() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new RouteClient.Location("http://127.0.0.1", "secret\nmore"))
+                .withMessageNotContaining("secret");
+    }
+
+    private void serve(HttpHandler handler) {
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            requests.add(exchange);
+            handler.handle(exchange);
+        });
+    }
+
+    private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(status, body.length());
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+        }
+    }
+}

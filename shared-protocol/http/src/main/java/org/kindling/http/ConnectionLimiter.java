@@ -107,7 +107,7 @@ public final class ConnectionLimiter {
     public boolean heard(HttpConnection connection) {
         Caller caller = openConnections.get(connection);
         if (caller != null) {
-            caller.heardAtMillis = clockMillis.getAsLong();
+            caller.lastSeenMillis = clockMillis.getAsLong();
         }
         return caller != null;
     }
@@ -139,7 +139,7 @@ public final class ConnectionLimiter {
         });
         long earliestMillis = clockMillis.getAsLong() - limits.idleMillis();
         List<HttpConnection> idle = openConnections.entrySet().stream()
-                .filter(entry -> entry.getValue().heardAtMillis < earliestMillis)
+                .filter(entry -> entry.getValue().lastSeenMillis < earliestMillis)
                 .filter(entry -> !entry.getValue().isStream)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -148,13 +148,13 @@ public final class ConnectionLimiter {
 
     private static final class Caller {
         private final IpAddress seen;
-        private long heardAtMillis;
+        private long lastSeenMillis;
         private boolean isStream;
         private boolean isWatched;
 
-        Caller(IpAddress seen, long heardAtMillis) {
+        Caller(IpAddress seen, long lastSeenMillis) {
             this.seen = seen;
-            this.heardAtMillis = heardAtMillis;
+            this.lastSeenMillis = lastSeenMillis;
         }
     }
 }

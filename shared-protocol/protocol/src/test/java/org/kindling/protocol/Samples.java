@@ -94,7 +94,7 @@ public final class Samples {
                 "vectors-stake",
                 like.genesisTimeMillis(),
                 like.addressPrefix(),
-                like.branch(),
+                like.rulesId(),
                 new NetworkSpec.Rules.Stake(),
                 like.blockReward(),
                 like.feePerKibMin(),

@@ -53,7 +53,7 @@ public record BareLimits(
      */
     public static BareLimits standard() {
         return new BareLimits(
-                rhythmUsual(),
+                usualIntervals(),
                 SwarmRule.every(),
                 /* peersMax= */ 1_000_000,
                 /* peersPerHostMax= */ 512,
@@ -66,7 +66,7 @@ public record BareLimits(
     public static BareLimits standIn(NetworkId network) {
         SwarmRule own = SwarmRule.only(List.of(InfoHash.of(network)));
         return new BareLimits(
-                rhythmUsual(),
+                usualIntervals(),
                 own,
                 /* peersMax= */ 1_000,
                 /* peersPerHostMax= */ 32,
@@ -82,7 +82,7 @@ public record BareLimits(
      * announce loses a peer. A tracker that restarts with an empty directory is complete after one interval, so a short
      * interval is better.
      */
-    private static Rhythm rhythmUsual() {
+    private static Rhythm usualIntervals() {
         return new Rhythm(
                 /* intervalMillis= */ 900_000,
                 /* intervalJitterPercent= */ 10,

@@ -177,7 +177,7 @@ final class CurrentPeerView implements PeerView {
                 Bond.units(account(Bond.founding(key))),
                 StakeTransfer.isGuilty(this::account, key),
                 share,
-                ownVotes.hasTwin(),
+                ownVotes.hasDoppelganger(),
                 components.clock.isOff() || ownVotes.isClockDisputed(),
                 ownVotes.silentUntilMillis(),
                 ownVotes.historyWait(),

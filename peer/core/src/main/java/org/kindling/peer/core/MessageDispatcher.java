@@ -16,7 +16,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> hello(Message.Hello hello) {
-        handlers.handshakes.heardHello(link, hello, nowMillis);
+        handlers.handshakes.onHello(link, hello, nowMillis);
         return noFault();
     }
 
@@ -26,7 +26,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
                 || components.sessions.find(link).isPresent()) {
             handlers.records.check(Optional.of(link), components.discovery.source(link), goodbye.others(), nowMillis);
         }
-        handlers.links.heardGoodbye(link, goodbye.reason(), nowMillis);
+        handlers.links.onGoodbye(link, goodbye.reason(), nowMillis);
         return noFault();
     }
 
@@ -42,7 +42,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
         components
                 .sessions
                 .find(link)
-                .ifPresent(session -> components.gossip.heardPong(link, pong, session.pingMillis(), nowMillis));
+                .ifPresent(session -> components.gossip.onPong(link, pong, session.pingMillis(), nowMillis));
         handlers.requests.sendQueuedBlocks(link, nowMillis);
         components.gossip.sendQueued(link, components.mempool::find, nowMillis, components.out);
         return noFault();
@@ -59,14 +59,14 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
         components
                 .sessions
                 .find(link)
-                .ifPresent(
-                        session -> components.discovery.reachReport().heard(session.node(), peers.reach(), nowMillis));
+                .ifPresent(session ->
+                        components.discovery.reachReport().received(session.node(), peers.reach(), nowMillis));
         return noFault();
     }
 
     @Override
     public Optional<Fault> receipt(Message.Receipt receipt) {
-        return handlers.receipts.heard(link, receipt.head(), nowMillis);
+        return handlers.receipts.received(link, receipt.head(), nowMillis);
     }
 
     @Override
@@ -81,12 +81,12 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> transactions(Message.Transactions transactions) {
-        return handlers.transactions.heard(link, transactions.transactions());
+        return handlers.transactions.received(link, transactions.transactions());
     }
 
     @Override
     public Optional<Fault> iHave(Message.IHave iHave) {
-        components.gossip.heardIHave(link, iHave, nowMillis, components.out);
+        components.gossip.onIHave(link, iHave, nowMillis, components.out);
         return noFault();
     }
 
@@ -98,19 +98,19 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> iDontWant(Message.IDontWant iDontWant) {
-        components.gossip.heardIDontWant(link, iDontWant);
+        components.gossip.onIDontWant(link, iDontWant);
         return noFault();
     }
 
     @Override
     public Optional<Fault> graft(Message.Graft graft) {
-        components.gossip.heardGraft(link, nowMillis, components.out);
+        components.gossip.onGraft(link, nowMillis, components.out);
         return noFault();
     }
 
     @Override
     public Optional<Fault> prune(Message.Prune prune) {
-        if (components.gossip.heardPrune(link, prune, nowMillis)) {
+        if (components.gossip.onPrune(link, prune, nowMillis)) {
             handlers.records.check(Optional.of(link), components.discovery.source(link), prune.others(), nowMillis);
         }
         return noFault();
@@ -118,20 +118,20 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> compactBlock(Message.CompactBlock compactBlock) {
-        Optional<Fault> fault = handlers.blocks.heard(link, compactBlock, nowMillis);
+        Optional<Fault> fault = handlers.blocks.received(link, compactBlock, nowMillis);
         handlers.requests.checkBranch(link, compactBlock.header(), nowMillis);
         return fault;
     }
 
     @Override
     public Optional<Fault> votes(Message.Votes votes) {
-        handlers.votes.heard(link, votes.votes());
+        handlers.votes.received(link, votes.votes());
         return noFault();
     }
 
     @Override
     public Optional<Fault> finalised(Message.Final certified) {
-        handlers.certificates.heard(link, certified.certificate());
+        handlers.certificates.received(link, certified.certificate());
         return noFault();
     }
 
@@ -143,7 +143,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> blockTransactions(Message.BlockTransactions blockTransactions) {
-        return handlers.blocks.heard(link, blockTransactions);
+        return handlers.blocks.received(link, blockTransactions);
     }
 
     @Override
@@ -153,7 +153,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> headers(Message.Headers headers) {
-        Optional<Fault> fault = handlers.headers.heard(link, headers, nowMillis);
+        Optional<Fault> fault = handlers.headers.received(link, headers, nowMillis);
         handlers.importer.apply(handlers.certificates.evaluate(), nowMillis);
         if (!headers.headers().isEmpty()) {
             handlers.requests.checkBranch(
@@ -170,25 +170,25 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> fullBlock(Message.FullBlock fullBlock) {
-        return handlers.blocks.heard(link, fullBlock, nowMillis);
+        return handlers.blocks.received(link, fullBlock, nowMillis);
     }
 
     @Override
     public Optional<Fault> notFound(Message.NotFound notFound) {
-        components.sync.heardNotFound(link, notFound.ids(), nowMillis);
-        components.gossip.heardNotFound(link, notFound);
-        notFound.ids().forEach(id -> components.compactBlocks.heardNotFound(link, id));
+        components.sync.onNotFound(link, notFound.ids(), nowMillis);
+        components.gossip.onNotFound(link, notFound);
+        notFound.ids().forEach(id -> components.compactBlocks.onNotFound(link, id));
         return noFault();
     }
 
     @Override
     public Optional<Fault> knock(Message.Knock knock) {
-        return handlers.handshakes.heardKnock(link, knock, nowMillis);
+        return handlers.handshakes.onKnock(link, knock, nowMillis);
     }
 
     @Override
     public Optional<Fault> carries(Message.Carries carries) {
-        return handlers.carriers.heard(link, carries, nowMillis);
+        return handlers.carriers.received(link, carries, nowMillis);
     }
 
     @Override

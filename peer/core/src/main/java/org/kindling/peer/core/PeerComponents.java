@@ -122,7 +122,7 @@ final class PeerComponents {
                         setup.spec(),
                         templates,
                         chain::votesInBlocks,
-                        backpressure::standInWaitMillis,
+                        backpressure::fallbackWaitMillis,
                         setup.validator(),
                         setup.rewardTo(),
                         nowMillis);

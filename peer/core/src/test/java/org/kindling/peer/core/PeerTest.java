@@ -260,7 +260,7 @@ class PeerTest {
         linked();
         TransactionBody body = payment().body();
         Transaction expired = new TransactionBody(
-                        body.network(), body.branch(), body.sender(), 0, body.fee(), Height.GENESIS, body.payload())
+                        body.network(), body.rulesId(), body.sender(), 0, body.fee(), Height.GENESIS, body.payload())
                 .sign(BlockFixture.ALICE);
 
         step(new Event.MessageReceived(LINK, new Message.Transactions(List.of(expired)), 300));

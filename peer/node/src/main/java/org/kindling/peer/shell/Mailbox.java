@@ -33,8 +33,8 @@ final class Mailbox {
     private final Map<LinkId, Integer> barriers = new LinkedHashMap<>();
 
     private final EventWaits waits;
-    private int urgentHeardWaiting;
-    private int otherHeardWaiting;
+    private int urgentMessagesWaiting;
+    private int otherMessagesWaiting;
     private boolean isScheduled;
     private boolean isOpen;
     private boolean isClosed;
@@ -79,13 +79,13 @@ final class Mailbox {
         }
         boolean isHigh =
                 isUrgent(event) && !(event instanceof Event.MessageReceived news && barriers.containsKey(news.link()));
-        if (event instanceof Event.MessageReceived heard) {
-            int max = isGossip(heard.message()) ? limits.gossipWaitingMax() : limits.heardWaitingMax();
-            if ((isHigh ? urgentHeardWaiting : otherHeardWaiting) >= max) {
+        if (event instanceof Event.MessageReceived received) {
+            int max = isGossip(received.message()) ? limits.gossipWaitingMax() : limits.heardWaitingMax();
+            if ((isHigh ? urgentMessagesWaiting : otherMessagesWaiting) >= max) {
                 dropped.incrementAndGet();
                 return;
             }
-            countHeard(isHigh, 1);
+            countReceived(isHigh, 1);
         }
         if (!isHigh) {
             barrierOf(event).ifPresent(link -> barriers.merge(link, 1, Integer::sum));
@@ -95,9 +95,9 @@ final class Mailbox {
         schedule();
     }
 
-    private void countHeard(boolean isHigh, int change) {
-        urgentHeardWaiting += isHigh ? change : 0;
-        otherHeardWaiting += isHigh ? 0 : change;
+    private void countReceived(boolean isHigh, int change) {
+        urgentMessagesWaiting += isHigh ? change : 0;
+        otherMessagesWaiting += isHigh ? 0 : change;
     }
 
     /** The link whose blocks and votes must not overtake this event. */
@@ -105,9 +105,9 @@ final class Mailbox {
         if (event instanceof Event.Connected connected) {
             return Optional.of(connected.link());
         }
-        return event instanceof Event.MessageReceived heard
-                        && (heard.message() instanceof Message.Hello || isUrgent(heard))
-                ? Optional.of(heard.link())
+        return event instanceof Event.MessageReceived received
+                        && (received.message() instanceof Message.Hello || isUrgent(received))
+                ? Optional.of(received.link())
                 : Optional.empty();
     }
 
@@ -145,7 +145,7 @@ final class Mailbox {
     private void take(Waiting next) {
         Event event = next.event();
         if (event instanceof Event.MessageReceived) {
-            countHeard(next.isHigh(), -1);
+            countReceived(next.isHigh(), -1);
         }
         if (!next.isHigh()) {
             barrierOf(event)
@@ -174,8 +174,8 @@ final class Mailbox {
     }
 
     private static boolean isUrgent(Event event) {
-        if (event instanceof Event.MessageReceived heard) {
-            return isUrgent(heard.message());
+        if (event instanceof Event.MessageReceived received) {
+            return isUrgent(received.message());
         }
         return event instanceof Event.Computed computed && computed.result().isOfChain()
                 || event instanceof Event.Persisted

@@ -345,7 +345,7 @@ public final class PeerNode implements PeerAccess {
             LOG.warn("{} {}", node.shortHex(), Production.takenOver(spec()));
         } else if ((options.production().isOn() || spec().membership().isOn())
                 && core.view().ownValidator().hasTwin()) {
-            LOG.error("{} {}", node.shortHex(), Production.twin(spec()));
+            LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         }
         disk.follow(core.view().head().block());
         facilities.vertx().setPeriodic(INDEX_RETRY_MILLIS, this::retryIndex);
@@ -384,7 +384,7 @@ public final class PeerNode implements PeerAccess {
         } else if (fact instanceof Fact.TipChanged changed) {
             disk.follow(changed.block());
         } else if (fact instanceof VotingFact.TwinHeard) {
-            LOG.error("{} {}", node.shortHex(), Production.twin(spec()));
+            LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         } else if (fact instanceof VotingFact.HistoryMissing history && history.isMissing()) {
             LOG.warn("{} {}", node.shortHex(), Production.HISTORY_MISSING);
         } else if (fact instanceof MemberFact.NotAdmitted) {

@@ -31,7 +31,7 @@ public record Production(
 
     private static final String RECORD_SUFFIX = ".peer";
 
-    /** Without a record outside the data directory. */
+    /** Without a signing history outside the data directory. */
     public Production(boolean isMining, Optional<KeyPair> validator, boolean isTakingOver, Optional<String> rewardTo) {
         this(isMining, validator, isTakingOver, rewardTo, Optional.empty());
     }
@@ -41,7 +41,7 @@ public record Production(
         return wallet.resolveSibling(wallet.getFileName() + RECORD_SUFFIX);
     }
 
-    /** The absolute path of the wallet with the validator key, if that has a record beside it. */
+    /** The absolute path of the wallet with the validator key, if that has a signing history beside it. */
     Optional<Path> wallet() {
         return signerRecord
                 .map(file -> file.toAbsolutePath().toString())
@@ -50,7 +50,7 @@ public record Production(
     }
 
     /** Logged when another copy of the validator key is in use. */
-    static String twin(NetworkSpec spec) {
+    static String doppelganger(NetworkSpec spec) {
         return "stopped voting: another process votes with the same validator key, and two votes that contradict each other "
                 + penalty(spec) + ". Stop the other copy for good, then start this peer again with --take-over";
     }

@@ -54,7 +54,7 @@ final class SignerRecorder {
         return recorder;
     }
 
-    /** @param isClaiming whether to replace a record of signatures that this peer does not know */
+    /** @param isClaiming whether to replace a signing history that this peer does not know */
     private void update(boolean isClaiming) {
         PeerView.OwnValidator own = peer.ownValidator();
         boolean isKnown = isClaiming || own.historyWait() == HistoryWait.NONE;

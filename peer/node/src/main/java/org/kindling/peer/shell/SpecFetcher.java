@@ -250,11 +250,12 @@ public final class SpecFetcher {
         private void handle(Event event) {
             if (event instanceof Event.Connected connected) {
                 greet(connected);
-            } else if (event instanceof Event.MessageReceived heard && heard.message() instanceof Message.Knock) {
-                transport.send(heard.link(), new Message.GetSpec());
+            } else if (event instanceof Event.MessageReceived received && received.message() instanceof Message.Knock) {
+                transport.send(received.link(), new Message.GetSpec());
                 transport.flush();
-            } else if (event instanceof Event.MessageReceived heard && heard.message() instanceof Message.Spec answer) {
-                accept(heard.link(), answer.spec());
+            } else if (event instanceof Event.MessageReceived received
+                    && received.message() instanceof Message.Spec answer) {
+                accept(received.link(), answer.spec());
             } else if (event instanceof Event.DialFailed failed) {
                 ended(failed.link(), failed.reason());
             } else if (event instanceof Event.Disconnected closed) {

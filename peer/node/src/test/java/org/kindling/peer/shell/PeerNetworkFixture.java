@@ -107,7 +107,7 @@ public final class PeerNetworkFixture implements AutoCloseable {
     Transaction payment(int nonce) {
         return new TransactionBody(
                         spec.id(),
-                        spec.branch(),
+                        spec.rulesId(),
                         RICH.publicKey(),
                         nonce,
                         Amount.of(10),

@@ -39,7 +39,7 @@ public final class ValidatorNetworkFixture {
                 like.name(),
                 like.genesisTimeMillis(),
                 like.addressPrefix(),
-                like.branch(),
+                like.rulesId(),
                 new NetworkSpec.Rules.Stake(),
                 like.blockReward(),
                 like.feePerKibMin(),

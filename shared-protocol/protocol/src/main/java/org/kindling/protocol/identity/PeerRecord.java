@@ -30,7 +30,7 @@ public final class PeerRecord {
      *
      * @param sequence incremented at every change, never reused
      * @param roles in the order of the enum, without duplicates
-     * @param forkId the rule branch of the network that the peer follows
+     * @param forkId the rule set of the network that the peer follows
      * @param expiryMillis Unix time
      */
     public record Content(

@@ -169,7 +169,7 @@ public final class LedgerCodec {
     private static TransactionBodyMessage toSchema(TransactionBody body) {
         TransactionBodyMessage.Builder out = TransactionBodyMessage.newBuilder()
                 .setNetwork(bytes(body.network().hash().bytes()))
-                .setBranch(body.branch())
+                .setBranch(body.rulesId())
                 .setSender(bytes(body.sender().bytes()))
                 .setNonce(body.nonce())
                 .setFee(body.fee().units())
@@ -284,7 +284,7 @@ public final class LedgerCodec {
                 .setName(spec.name())
                 .setGenesisTimeMillis(spec.genesisTimeMillis())
                 .setAddressPrefix(spec.addressPrefix())
-                .setBranch(spec.branch())
+                .setBranch(spec.rulesId())
                 .setBlockReward(spec.blockReward().units())
                 .setFeePerKibMin(spec.feePerKibMin().units());
         spec.rules().fold(new NetworkSpec.Rules.Cases<NetworkSpecMessage.Builder>() {
@@ -350,7 +350,7 @@ public final class LedgerCodec {
     private static RecoveryContentMessage toSchema(Recovery.Content content) {
         return RecoveryContentMessage.newBuilder()
                 .setNetwork(bytes(content.network().hash().bytes()))
-                .setBranch(content.branch())
+                .setBranch(content.rulesId())
                 .setLastFinal(toSchema(content.lastFinal()))
                 .addAllAbsent(keys(content.absent()))
                 .build();
@@ -379,7 +379,7 @@ public final class LedgerCodec {
     static VoteContentMessage toSchema(Vote.Content content) {
         return VoteContentMessage.newBuilder()
                 .setNetwork(bytes(content.network().hash().bytes()))
-                .setBranch(content.branch())
+                .setBranch(content.rulesId())
                 .setSource(toSchema(content.source()))
                 .setTarget(toSchema(content.target()))
                 .build();

@@ -73,7 +73,7 @@ public record LightClient(NetworkSpec spec, Validators trusted, Slot last) {
 
     private Optional<Fault> fault(BlockHeader header, Certificate certificate) {
         Vote.Content content = certificate.content();
-        if (!content.network().equals(spec.id()) || content.branch() != spec.branch()) {
+        if (!content.network().equals(spec.id()) || content.rulesId() != spec.rulesId()) {
             return Optional.of(Fault.CERTIFICATE_OF_ANOTHER_NETWORK);
         }
         Slot next = content.source().slot().plus(spec.voting().checkpointSlots());

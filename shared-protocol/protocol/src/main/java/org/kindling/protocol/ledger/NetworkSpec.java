@@ -15,7 +15,7 @@ import org.kindling.protocol.membership.NetworkSecret;
  * @param name for display; letters, digits and hyphens, at most 32
  * @param genesisTimeMillis time of the genesis block, Unix milliseconds
  * @param addressPrefix human-readable part of addresses (BIP 350), 1 to 12 lower-case letters or digits
- * @param branch current rule branch, part of every transaction
+ * @param branch number of the current rule set ({@link #rulesId}), part of every transaction
  * @param rules how blocks are produced
  * @param blockReward units created by each block for its producer
  * @param feePerKibMin minimum fee per started KiB of a transaction
@@ -148,6 +148,11 @@ public record NetworkSpec(
                                     < 0,
                     "allocations are not in ascending order of address");
         }
+    }
+
+    /** The number of the rule set: {@link #branch} under a name that does not also mean a fork. */
+    public int rulesId() {
+        return branch;
     }
 
     /** A network that everyone may join. */

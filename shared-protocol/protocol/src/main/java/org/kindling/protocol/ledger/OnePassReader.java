@@ -58,14 +58,14 @@ public final class OnePassReader {
 
     private static TransactionBody body(CanonicalCursor in) {
         NetworkId network = network(in, TransactionBodyMessage.NETWORK_FIELD_NUMBER);
-        int branch = branch(in, TransactionBodyMessage.BRANCH_FIELD_NUMBER);
+        int rulesId = rulesId(in, TransactionBodyMessage.BRANCH_FIELD_NUMBER);
         PublicKey sender = KEYS.of(in.bytes(TransactionBodyMessage.SENDER_FIELD_NUMBER, PublicKey.SIZE));
         long nonce = in.number(TransactionBodyMessage.NONCE_FIELD_NUMBER);
         long fee = in.number(TransactionBodyMessage.FEE_FIELD_NUMBER);
         long expiry = in.number(TransactionBodyMessage.EXPIRY_FIELD_NUMBER);
         Payload payload = payload(in);
         in.end();
-        return new TransactionBody(network, branch, sender, nonce, Amount.of(fee), expiry(expiry), payload);
+        return new TransactionBody(network, rulesId, sender, nonce, Amount.of(fee), expiry(expiry), payload);
     }
 
     private static Height expiry(long value) {
@@ -77,10 +77,10 @@ public final class OnePassReader {
         return expiry;
     }
 
-    private static int branch(CanonicalCursor in, int field) {
-        long branch = in.number(field);
-        CanonicalCursor.expect(branch <= Integer.MAX_VALUE);
-        return (int) branch;
+    private static int rulesId(CanonicalCursor in, int field) {
+        long rulesId = in.number(field);
+        CanonicalCursor.expect(rulesId <= Integer.MAX_VALUE);
+        return (int) rulesId;
     }
 
     private static NetworkId network(CanonicalCursor in, int field) {
@@ -179,11 +179,11 @@ public final class OnePassReader {
 
     private static Vote.Content content(CanonicalCursor in) {
         NetworkId network = network(in, VoteContentMessage.NETWORK_FIELD_NUMBER);
-        int branch = branch(in, VoteContentMessage.BRANCH_FIELD_NUMBER);
+        int rulesId = rulesId(in, VoteContentMessage.BRANCH_FIELD_NUMBER);
         Checkpoint source = checkpoint(in.nested(VoteContentMessage.SOURCE_FIELD_NUMBER));
         Checkpoint target = checkpoint(in.nested(VoteContentMessage.TARGET_FIELD_NUMBER));
         in.end();
-        return new Vote.Content(network, branch, source, target);
+        return new Vote.Content(network, rulesId, source, target);
     }
 
     private static Checkpoint checkpoint(CanonicalCursor in) {

@@ -7,6 +7,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MembershipCodec;
 
 /** The operation of a transaction, apart from its fee. */
 public sealed interface Payload {
@@ -222,8 +223,8 @@ public sealed interface Payload {
     /**
      * One method per kind of payload.
      *
-     * <p>The methods of kinds that only networks with members have are optional, so that programs written for earlier
-     * versions still compile; {@code ArchitectureTest} checks that all classes here implement them.
+     * <p>Programs written for earlier versions get the kinds that only networks with members have as an {@link
+     * Inscription} of their encoding, which moves no units either. {@code ArchitectureTest} checks that all classes here implement every method.
      */
     interface Cases<R> {
         R transfer(Transfer transfer);
@@ -241,11 +242,11 @@ public sealed interface Payload {
         R goOn(GoOn goOn);
 
         default R join(Join join) {
-            throw new UnsupportedOperationException("a transaction of a network with members");
+            return inscription(new Inscription(Bytes.wrap(MembershipCodec.encode(join.credential()))));
         }
 
         default R changeMember(ChangeMember change) {
-            throw new UnsupportedOperationException("a transaction of a network with members");
+            return inscription(new Inscription(Bytes.wrap(MembershipCodec.encode(change.change()))));
         }
     }
 }

@@ -31,6 +31,11 @@ public record Recovery(Content content, List<Approval> approvals) {
             absent = ascending(absent, ABSENT_MAX, "validators");
         }
 
+        /** The number of the rule set: {@link #branch} under a name that does not also mean a fork. */
+        public int rulesId() {
+            return branch;
+        }
+
         /** Signs the content as an operator. */
         public Approval sign(KeyPair operator) {
             return new Approval(operator.publicKey(), operator.sign(LedgerCodec.recoveryDigest(this)));

@@ -10,7 +10,7 @@ import org.kindling.protocol.identity.NetworkId;
  * The unsigned part of a transaction.
  *
  * @param network the network it is valid in (replay protection)
- * @param branch the rule branch of that network, changed at every upgrade that splits the rules
+ * @param branch the rule set of that network, changed at every upgrade that splits the rules
  * @param nonce the number of transactions the sender has sent before
  * @param fee paid to the producer of the block that includes it
  * @param expiry the last height at which it may be included
@@ -25,6 +25,11 @@ public record TransactionBody(
             throw new IllegalArgumentException(
                     "payments of " + payload.units() + " plus a fee of " + fee + " exceed the maximum amount");
         }
+    }
+
+    /** The number of the rule set: {@link #branch} under a name that does not also mean a fork. */
+    public int rulesId() {
+        return branch;
     }
 
     /** The units that leave the sender's account: payments and fee. */

@@ -14,7 +14,7 @@ public record TwoVotes(Vote first, Vote second) {
         Check.argument(first.validator().equals(second.validator()), "the votes are of different validators");
         Check.argument(
                 first.content().network().equals(second.content().network())
-                        && first.content().branch() == second.content().branch(),
+                        && first.content().rulesId() == second.content().rulesId(),
                 "the votes are for different networks or branches");
         Check.argument(
                 isDouble(first, second) || first.content().surrounds(second.content()), "the votes do not conflict");
@@ -32,7 +32,7 @@ public record TwoVotes(Vote first, Vote second) {
     public static boolean isGuilt(Vote one, Vote other) {
         return one.validator().equals(other.validator())
                 && one.content().network().equals(other.content().network())
-                && one.content().branch() == other.content().branch()
+                && one.content().rulesId() == other.content().rulesId()
                 && (isDouble(one, other)
                         || one.content().surrounds(other.content())
                         || other.content().surrounds(one.content()));

@@ -22,7 +22,7 @@ public final class Vote {
     /**
      * The signed content, identical for all validators that agree.
      *
-     * @param branch the rule branch, see {@link NetworkSpec#branch}
+     * @param branch the rule set, see {@link NetworkSpec#rulesId}
      * @param source a justified checkpoint
      * @param target a later checkpoint of the same branch
      */
@@ -34,6 +34,11 @@ public final class Vote {
                     "the target %s is not later than its source %s",
                     target,
                     source);
+        }
+
+        /** The number of the rule set: {@link #branch} under a name that does not also mean a fork. */
+        public int rulesId() {
+            return branch;
         }
 
         /** Whether the source is before the other's source and the target after the other's target. */

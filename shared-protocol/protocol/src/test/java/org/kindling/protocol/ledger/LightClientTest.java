@@ -43,7 +43,7 @@ final class LightClientTest {
         BlockHeader header = header((int) to, electorate);
         Vote.Content content = new Vote.Content(
                 SPEC.id(),
-                SPEC.branch(),
+                SPEC.rulesId(),
                 new Checkpoint(Slot.of(from), Samples.hash((int) from)),
                 new Checkpoint(Slot.of(to), header.id()));
         List<Vote> votes = Arrays.stream(signers)

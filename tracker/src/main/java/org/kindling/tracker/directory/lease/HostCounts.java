@@ -15,13 +15,13 @@ import org.kindling.tracker.directory.SeenHost;
  */
 public final class HostCounts {
     private final int perHostMax;
-    private final int perNeighbourhoodMax;
+    private final int perSubnetMax;
     private final Map<Bytes, Integer> hosts = new LinkedHashMap<>();
-    private final Map<Bytes, Integer> neighbourhoods = new LinkedHashMap<>();
+    private final Map<Bytes, Integer> subnets = new LinkedHashMap<>();
 
-    public HostCounts(int perHostMax, int perNeighbourhoodMax) {
+    public HostCounts(int perHostMax, int perSubnetMax) {
         this.perHostMax = perHostMax;
-        this.perNeighbourhoodMax = perNeighbourhoodMax;
+        this.perSubnetMax = perSubnetMax;
     }
 
     /** Why the limits allow no other lease; empty if they allow one. */
@@ -29,7 +29,7 @@ public final class HostCounts {
         if (hosts.getOrDefault(seen.host(), 0) >= perHostMax) {
             return Optional.of(AnnounceRejection.TOO_MANY_OF_ONE_HOST);
         }
-        if (neighbourhoods.getOrDefault(seen.neighbourhood(), 0) >= perNeighbourhoodMax) {
+        if (subnets.getOrDefault(seen.neighbourhood(), 0) >= perSubnetMax) {
             return Optional.of(AnnounceRejection.TOO_MANY_OF_ONE_NEIGHBOURHOOD);
         }
         return Optional.empty();
@@ -38,14 +38,14 @@ public final class HostCounts {
     public void add(SeenHost seen) {
         if (!seen.isNearby()) {
             hosts.merge(seen.host(), 1, Integer::sum);
-            neighbourhoods.merge(seen.neighbourhood(), 1, Integer::sum);
+            subnets.merge(seen.neighbourhood(), 1, Integer::sum);
         }
     }
 
     public void remove(SeenHost seen) {
         if (!seen.isNearby()) {
             hosts.computeIfPresent(seen.host(), HostCounts::oneLess);
-            neighbourhoods.computeIfPresent(seen.neighbourhood(), HostCounts::oneLess);
+            subnets.computeIfPresent(seen.neighbourhood(), HostCounts::oneLess);
         }
     }
 

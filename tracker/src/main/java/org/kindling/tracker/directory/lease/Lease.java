@@ -16,7 +16,7 @@ import org.kindling.tracker.directory.SeenHost;
  * @param isVetted whether the record contains only the source address and a dial-back to it succeeded
  * @param listedSinceMillis start of the uninterrupted listing, by the clock of {@link ReplySigner}
  * @param announcedAtMillis last announce by the peer itself; {@link #NEVER} if there was none
- * @param heardAtMillis last announce by the peer itself, or last report that it was reached
+ * @param lastSeenMillis last announce by the peer itself, or last report that it was reached
  * @param isNamed whether replies may contain the peer; {@code false} beyond the limits of its address
  */
 public record Lease(
@@ -27,7 +27,7 @@ public record Lease(
         boolean isVetted,
         long listedSinceMillis,
         long announcedAtMillis,
-        long heardAtMillis,
+        long lastSeenMillis,
         long expiresAtMillis,
         boolean isNamed) {
     /** Before every real announce. */
@@ -47,7 +47,7 @@ public record Lease(
             boolean isVetted,
             long listedSinceMillis,
             long announcedAtMillis,
-            long heardAtMillis,
+            long lastSeenMillis,
             long expiresAtMillis) {
         this(
                 record,
@@ -57,7 +57,7 @@ public record Lease(
                 isVetted,
                 listedSinceMillis,
                 announcedAtMillis,
-                heardAtMillis,
+                lastSeenMillis,
                 expiresAtMillis,
                 true);
     }
@@ -106,7 +106,7 @@ public record Lease(
                 isReached,
                 listedSinceMillis,
                 announcedAtMillis,
-                heardAtMillis,
+                lastSeenMillis,
                 expiresAtMillis,
                 isNamed);
     }
@@ -120,7 +120,7 @@ public record Lease(
                 isVetted,
                 listedSinceMillis,
                 announcedAtMillis,
-                heardAtMillis,
+                lastSeenMillis,
                 expiresAtMillis,
                 isAllowed);
     }

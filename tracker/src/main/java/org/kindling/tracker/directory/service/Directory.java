@@ -392,7 +392,7 @@ public final class Directory {
                 seen.text(),
                 sample.stream().map(lease -> listing(lease, nowMillis)).toList(),
                 announce.announce().about().stream()
-                        .map(node -> standing(swarm, node, want, seen))
+                        .map(node -> status(swarm, node, want, seen))
                         .toList(),
                 wait.map(Wait::ticket).orElse(Bytes.EMPTY));
         long listedSince =
@@ -402,12 +402,12 @@ public final class Directory {
     }
 
     private static Listing listing(Lease lease, long nowMillis) {
-        long agoSeconds = Math.max(0, nowMillis - lease.heardAtMillis()) / 1_000;
+        long agoSeconds = Math.max(0, nowMillis - lease.lastSeenMillis()) / 1_000;
         return new Listing(lease.record(), (int) Math.min(agoSeconds, Listing.SECONDS_MAX), lease.isVetted());
     }
 
     /** A peer that the sample may omit for other reasons than the requested number is reported as {@code UNNAMED}. */
-    private Standing standing(Swarm swarm, NodeId node, int want, SeenHost asker) {
+    private Standing status(Swarm swarm, NodeId node, int want, SeenHost asker) {
         Optional<Lease> lease = swarm.find(node);
         if (lease.isEmpty()) {
             return Standing.ABSENT;

@@ -65,7 +65,7 @@ final class ReplicaUpdates {
     void publish(Lease lease) {
         if (pendingUpdates != null && lease.isNamed()) {
             Presence presence = lease.isVetted() ? Presence.VETTED : Presence.LISTED;
-            pendingUpdates.add(new RecordUpdate(lease.record(), lease.seen(), presence, lease.heardAtMillis()));
+            pendingUpdates.add(new RecordUpdate(lease.record(), lease.seen(), presence, lease.lastSeenMillis()));
         }
     }
 
@@ -113,7 +113,7 @@ final class ReplicaUpdates {
         if (hasSourceAddress != held.hasSourceAddress()) {
             return hasSourceAddress;
         }
-        return received.atMillis() >= held.heardAtMillis()
+        return received.atMillis() >= held.lastSeenMillis()
                 && (hasSourceAddress || received.seen().equals(held.seen()));
     }
 
@@ -121,7 +121,7 @@ final class ReplicaUpdates {
         if (departure.record().sequence() != held.record().sequence()) {
             return departure.record().sequence() > held.record().sequence();
         }
-        return departure.atMillis() >= held.heardAtMillis()
+        return departure.atMillis() >= held.lastSeenMillis()
                 && (hasSourceAddress(departure) || (departure.seen().equals(held.seen()) && !held.hasSourceAddress()));
     }
 

@@ -32,7 +32,7 @@ public final class AddressOnlyPeers {
     private final PeerSlots slots;
     private final AddressOnlySwarms swarms;
     private final HostTally hosts;
-    private final HostTally neighbourhoods;
+    private final HostTally subnets;
     /** The completed downloads of swarms that have no peer now. */
     private final Map<InfoHash, Integer> completedOfEmpty;
 
@@ -43,7 +43,7 @@ public final class AddressOnlyPeers {
         this.slots = new PeerSlots(limits.peersMax(), random.nextLong());
         this.swarms = new AddressOnlySwarms(random.nextLong());
         this.hosts = new HostTally(random.nextLong());
-        this.neighbourhoods = new HostTally(random.nextLong());
+        this.subnets = new HostTally(random.nextLong());
         this.completedOfEmpty = new BoundedMap<>(limits.emptySwarmsMax());
     }
 
@@ -101,7 +101,7 @@ public final class AddressOnlyPeers {
         int slot = slot(ask);
         return slot == PeerSlots.NONE
                 ? ask.announce().event() != SwarmEvent.STOPPED
-                : seconds(atMillis) - slots.heardSeconds(slot) >= 0;
+                : seconds(atMillis) - slots.lastSeenSeconds(slot) >= 0;
     }
 
     private int slot(SwarmRequest ask) {
@@ -113,7 +113,7 @@ public final class AddressOnlyPeers {
     void dropExpired(long nowMillis) {
         long leaseSeconds = limits.rhythm().leaseMillis() / 1_000;
         while (slots.oldest() != PeerSlots.NONE
-                && seconds(nowMillis) - slots.heardSeconds(slots.oldest()) >= leaseSeconds) {
+                && seconds(nowMillis) - slots.lastSeenSeconds(slots.oldest()) >= leaseSeconds) {
             remove(slots.oldest());
         }
     }
@@ -190,7 +190,7 @@ public final class AddressOnlyPeers {
         swarm.add(slot, Kind.of(address.isIpv4(), ask.isSeeder()), slots);
         if (zone == Zone.PUBLIC) {
             hosts.add(address.hostKey());
-            neighbourhoods.add(address.neighbourhoodKey());
+            subnets.add(address.subnetKey());
         }
         return Optional.empty();
     }
@@ -206,7 +206,7 @@ public final class AddressOnlyPeers {
         if (hosts.count(address.hostKey()) >= limits.peersPerHostMax()) {
             return Optional.of(AnnounceRejection.TOO_MANY_OF_ONE_HOST);
         }
-        return neighbourhoods.count(address.neighbourhoodKey()) >= limits.peersPerNeighbourhoodMax()
+        return subnets.count(address.subnetKey()) >= limits.peersPerNeighbourhoodMax()
                 ? Optional.of(AnnounceRejection.TOO_MANY_OF_ONE_NEIGHBOURHOOD)
                 : Optional.empty();
     }
@@ -240,7 +240,7 @@ public final class AddressOnlyPeers {
         if (slots.zone(slot) == Zone.PUBLIC) {
             PackedAddress address = slots.address(slot);
             hosts.remove(address.hostKey());
-            neighbourhoods.remove(address.neighbourhoodKey());
+            subnets.remove(address.subnetKey());
         }
         slots.remove(slot);
     }

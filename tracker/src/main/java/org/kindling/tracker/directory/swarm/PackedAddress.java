@@ -52,8 +52,8 @@ record PackedAddress(long high, long low, int port) {
         return isIpv4() ? low : high;
     }
 
-    /** A key that is equal for addresses of one {@link SeenHost#neighbourhood}. */
-    long neighbourhoodKey() {
+    /** A key that is equal for addresses of one {@link SeenHost#subnet}. */
+    long subnetKey() {
         return isIpv4() ? low >>> 8 : high >>> 16;
     }
 }

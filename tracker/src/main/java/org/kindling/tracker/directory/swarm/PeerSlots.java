@@ -44,7 +44,7 @@ final class PeerSlots {
     private long[] rows = {};
 
     private byte[] id = {};
-    private int[] heardSeconds = {};
+    private int[] lastSeenSeconds = {};
     private int[] position = {};
     private int[] older = {};
     private int[] newer = {};
@@ -145,8 +145,8 @@ final class PeerSlots {
         return (int) (rows[ROW * slot + 2] >> GROUP_BIT);
     }
 
-    int heardSeconds(int slot) {
-        return heardSeconds[slot];
+    int lastSeenSeconds(int slot) {
+        return lastSeenSeconds[slot];
     }
 
     /** The position in the member array of the swarm. */
@@ -182,7 +182,7 @@ final class PeerSlots {
     }
 
     private void append(int slot, int atSeconds) {
-        heardSeconds[slot] = atSeconds;
+        lastSeenSeconds[slot] = atSeconds;
         older[slot] = newest;
         newer[slot] = NONE;
         if (newest == NONE) {
@@ -244,7 +244,7 @@ final class PeerSlots {
         swarms = Arrays.copyOf(swarms, capacity);
         rows = Arrays.copyOf(rows, ROW * capacity);
         id = Arrays.copyOf(id, capacity * PeerId.SIZE);
-        heardSeconds = Arrays.copyOf(heardSeconds, capacity);
+        lastSeenSeconds = Arrays.copyOf(lastSeenSeconds, capacity);
         position = Arrays.copyOf(position, capacity);
         older = Arrays.copyOf(older, capacity);
         newer = Arrays.copyOf(newer, capacity);

@@ -242,10 +242,10 @@ final class SampleTest {
                 .records();
     }
 
-    private static DirectoryFixture perHost(int leasesMax, int perNeighbourhoodMax) {
+    private static DirectoryFixture perHost(int leasesMax, int perSubnetMax) {
         return new DirectoryFixture(DirectoryFixture.limits(to -> {
             to.leasesPerHostMax = leasesMax;
-            to.leasesPerNeighbourhoodMax = perNeighbourhoodMax;
+            to.leasesPerNeighbourhoodMax = perSubnetMax;
         }));
     }
 }

@@ -52,7 +52,7 @@ public final class BlockHandler {
     }
 
     /** @return the fault of the link, if any */
-    public Optional<Fault> heard(LinkId from, Message.CompactBlock compact, long nowMillis) {
+    public Optional<Fault> received(LinkId from, Message.CompactBlock compact, long nowMillis) {
         BlockHeader header = compact.header();
         gossip.noteBlock(from, header.id());
         Optional<Fault> fault = headers.offer(from, header, nowMillis);
@@ -69,12 +69,12 @@ public final class BlockHandler {
     }
 
     private void assemble(Offer offer, long nowMillis) {
-        Assembly assembly = compactBlocks.heard(offer.link(), offer.compact(), mempool::findShort, nowMillis, out);
+        Assembly assembly = compactBlocks.received(offer.link(), offer.compact(), mempool::findShort, nowMillis, out);
         assembled(offer.link(), offer.compact().header().id(), assembly);
     }
 
-    public Optional<Fault> heard(LinkId from, Message.BlockTransactions answer) {
-        Optional<Assembly> assembly = compactBlocks.heard(from, answer);
+    public Optional<Fault> received(LinkId from, Message.BlockTransactions answer) {
+        Optional<Assembly> assembly = compactBlocks.received(from, answer);
         assembly.ifPresent(known -> assembled(from, answer.block(), known));
         return Optional.empty();
     }
@@ -87,16 +87,16 @@ public final class BlockHandler {
     }
 
     /** @return the fault of the link, if any */
-    public Optional<Fault> heard(LinkId from, Message.FullBlock message, long nowMillis) {
+    public Optional<Fault> received(LinkId from, Message.FullBlock message, long nowMillis) {
         Block block = message.block();
         gossip.noteBlock(from, block.id());
         if (chain.isAcceptedAgain(block.id())) {
-            sync.heardBlock(block.id());
+            sync.onBlock(block.id());
             importer.offerBody(from, block, block.transactions());
             return Optional.empty();
         }
         Optional<Fault> fault = headers.offer(from, block.header(), nowMillis);
-        sync.heardBlock(block.id());
+        sync.onBlock(block.id());
         compactBlocks.forget(block.id());
         if (fault.isEmpty() && isWanted(block.id())) {
             importer.offerBody(from, block, block.transactions());

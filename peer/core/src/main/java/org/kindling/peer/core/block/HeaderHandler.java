@@ -31,7 +31,7 @@ public final class HeaderHandler {
     }
 
     /** @return the fault of the link, if any */
-    public Optional<Fault> heard(LinkId from, Message.Headers message, long nowMillis) {
+    public Optional<Fault> received(LinkId from, Message.Headers message, long nowMillis) {
         Optional<Hash> last = Optional.empty();
         boolean isParentUnknown = false;
         for (BlockHeader header : message.headers()) {
@@ -50,7 +50,7 @@ public final class HeaderHandler {
             gossip.noteBlock(from, header.id());
         }
         last.ifPresent(id -> noteTip(from, id));
-        sync.heardHeaders(from, message.headers().size(), last, nowMillis, out);
+        sync.onHeaders(from, message.headers().size(), last, nowMillis, out);
         if (isParentUnknown) {
             sync.unknownParent(from, nowMillis, out);
         }
@@ -75,6 +75,6 @@ public final class HeaderHandler {
 
     private void noteTip(LinkId from, ChainTip tip) {
         sync.claimed(from, tip);
-        sessions.find(from).ifPresent(session -> session.heardTip(tip));
+        sessions.find(from).ifPresent(session -> session.onTip(tip));
     }
 }

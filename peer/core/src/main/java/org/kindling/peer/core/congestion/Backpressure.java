@@ -65,8 +65,8 @@ public final class Backpressure {
         return congestion.nextBlockBytesMax(mempool.bytes(), unlessAlone(gossip.unsentBytes()));
     }
 
-    public long standInWaitMillis() {
-        return congestion.standInWaitMillis(mempool.bytes(), unlessAlone(gossip.unsentBytes()));
+    public long fallbackWaitMillis() {
+        return congestion.fallbackWaitMillis(mempool.bytes(), unlessAlone(gossip.unsentBytes()));
     }
 
     /** Whether one more submission is taken now. */

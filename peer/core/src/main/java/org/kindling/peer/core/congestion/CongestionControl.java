@@ -34,7 +34,7 @@ final class CongestionControl {
     private static final int LOAD_BYTES = 16 * 1024;
 
     private final long slotMillis;
-    private final StandInWait standInWait;
+    private final FallbackWait fallbackWait;
     private double blockBytes = BYTES_AT_START;
     private double growth = FAST_GROWTH;
     private long pausedUntilMillis;
@@ -46,13 +46,13 @@ final class CongestionControl {
     private long stuckBytes;
 
     /** The retransmission timeout of TCP (RFC 6298), for blocks instead of acknowledgements. */
-    private static final class StandInWait {
+    private static final class FallbackWait {
         private final long maxMillis;
         private double mean;
         private double deviation;
         private boolean isMeasured;
 
-        StandInWait(long maxMillis) {
+        FallbackWait(long maxMillis) {
             this.maxMillis = maxMillis;
         }
 
@@ -68,7 +68,7 @@ final class CongestionControl {
     }
 
     /**
-     * A new block of a slot's first proposer. Others do not count, because a stand-in waits before it makes a block.
+     * A new block of a slot's first proposer. Others do not count, because a fallback proposer waits before it makes a block.
      *
      * @param delayMillis from the beginning of the slot until the block was applied here
      * @param bytes size of its transactions
@@ -87,7 +87,7 @@ final class CongestionControl {
     /** @param slotMillis duration of a slot; 0 where validators do not take turns, which means no limits */
     CongestionControl(long slotMillis) {
         this.slotMillis = slotMillis;
-        this.standInWait = new StandInWait(slotMillis / 2);
+        this.fallbackWait = new FallbackWait(slotMillis / 2);
     }
 
     /**
@@ -117,7 +117,7 @@ final class CongestionControl {
         }
         long delayMillis = block.bytes() < LOAD_BYTES ? 0 : block.delayMillis();
         if (!block.isOwn() && block.bytes() >= LOAD_BYTES) {
-            standInWait.measured(delayMillis);
+            fallbackWait.measured(delayMillis);
         }
         stuckBytes = backlog.bytes() - (block.bytes() < SPARSE_BYTES ? 0 : backlog.readyBytes());
         boolean isLate = delayMillis > slotMillis / 2;
@@ -141,18 +141,18 @@ final class CongestionControl {
     }
 
     /**
-     * How long after the beginning of its turn a stand-in waits for the block of an earlier one; 0 without load.
+     * How long after the beginning of its turn a fallback proposer waits for the block of an earlier one; 0 without load.
      * Rationale: if all made blocks because one is late, that would add to the load and leave several branches.
      * Small blocks do not shorten the wait, because they say nothing about the next large one.
      *
      * @param waitingBytes size of all waiting transactions
      * @param unsentBytes size of those that the links could not take yet; then the wait is the longest
      */
-    long standInWaitMillis(long waitingBytes, long unsentBytes) {
+    long fallbackWaitMillis(long waitingBytes, long unsentBytes) {
         if (unsentBytes > 0) {
-            return standInWait.maxMillis;
+            return fallbackWait.maxMillis;
         }
-        return waitingBytes < LOAD_BYTES ? 0 : standInWait.millis();
+        return waitingBytes < LOAD_BYTES ? 0 : fallbackWait.millis();
     }
 
     /** Upper bound for the size of the transactions in an own block. */

@@ -149,7 +149,7 @@ public final class CompactBlocks {
     }
 
     /** Starts the assembly of a block whose header is accepted and whose body is missing. */
-    public Assembly heard(
+    public Assembly received(
             LinkId from,
             Message.CompactBlock compact,
             LongFunction<Optional<Transaction>> byShortId,
@@ -201,7 +201,7 @@ public final class CompactBlocks {
     }
 
     /** Adds the requested transactions; empty if they were not requested from this link. */
-    public Optional<Assembly> heard(LinkId from, Message.BlockTransactions answer) {
+    public Optional<Assembly> received(LinkId from, Message.BlockTransactions answer) {
         Optional<Request> asked = requests.getOrDefault(answer.block(), List.of()).stream()
                 .filter(request -> request.link.equals(from))
                 .findFirst();
@@ -210,7 +210,7 @@ public final class CompactBlocks {
             if (assembly instanceof Assembly.Complete) {
                 forget(answer.block());
             } else {
-                heardNotFound(from, answer.block());
+                onNotFound(from, answer.block());
             }
             return assembly;
         });
@@ -232,7 +232,7 @@ public final class CompactBlocks {
     }
 
     /** Removes the request to a link that lacks the transactions. */
-    public void heardNotFound(LinkId link, Hash block) {
+    public void onNotFound(LinkId link, Hash block) {
         requests.computeIfPresent(block, (id, asked) -> {
             asked.removeIf(request -> request.link.equals(link));
             return asked.isEmpty() ? null : asked;

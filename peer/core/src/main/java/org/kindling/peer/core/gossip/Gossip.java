@@ -225,7 +225,7 @@ public final class Gossip {
      *
      * @param shortestMillis the shortest round trip of other pings on this link
      */
-    public void heardPong(LinkId from, Message.Pong pong, long shortestMillis, long nowMillis) {
+    public void onPong(LinkId from, Message.Pong pong, long shortestMillis, long nowMillis) {
         mesh.find(from).ifPresent(gossipLink -> gossipLink.window().pong(pong.nonce(), shortestMillis, nowMillis));
     }
 
@@ -268,7 +268,7 @@ public final class Gossip {
         }
     }
 
-    public void heardIHave(LinkId from, Message.IHave iHave, long nowMillis, Outbox out) {
+    public void onIHave(LinkId from, Message.IHave iHave, long nowMillis, Outbox out) {
         List<Hash> missing = new ArrayList<>();
         for (Hash id : iHave.ids()) {
             if (seen.contains(id)) {
@@ -292,22 +292,22 @@ public final class Gossip {
     }
 
     /** Handles the response that announced transactions are not available. */
-    public void heardNotFound(LinkId from, Message.NotFound notFound) {
+    public void onNotFound(LinkId from, Message.NotFound notFound) {
         notFound.ids().forEach(id -> transactionRequests.withdraw(id, from));
     }
 
-    public void heardIDontWant(LinkId from, Message.IDontWant iDontWant) {
+    public void onIDontWant(LinkId from, Message.IDontWant iDontWant) {
         mesh.find(from).ifPresent(gossipLink -> iDontWant.ids().forEach(gossipLink::declines));
     }
 
-    public void heardGraft(LinkId from, long nowMillis, Outbox out) {
-        mesh.heardGraft(from, nowMillis, out);
+    public void onGraft(LinkId from, long nowMillis, Outbox out) {
+        mesh.onGraft(from, nowMillis, out);
     }
 
     /** @return whether the link was in the mesh */
-    public boolean heardPrune(LinkId from, Message.Prune prune, long nowMillis) {
+    public boolean onPrune(LinkId from, Message.Prune prune, long nowMillis) {
         boolean wasInMesh = isInMesh(from);
-        mesh.heardPrune(from, prune.backoffMillis(), nowMillis);
+        mesh.onPrune(from, prune.backoffMillis(), nowMillis);
         return wasInMesh;
     }
 

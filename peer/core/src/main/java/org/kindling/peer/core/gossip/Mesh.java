@@ -122,7 +122,7 @@ final class Mesh {
     }
 
     /** Handles a GRAFT: accepted unless the link was pruned recently or the mesh is full of older links. */
-    void heardGraft(LinkId link, long nowMillis, Outbox out) {
+    void onGraft(LinkId link, long nowMillis, Outbox out) {
         GossipLink gossipLink = links.get(link);
         if (gossipLink == null || gossipLink.isInMesh()) {
             return;
@@ -138,7 +138,7 @@ final class Mesh {
         }
     }
 
-    void heardPrune(LinkId link, long backoffMillis, long nowMillis) {
+    void onPrune(LinkId link, long backoffMillis, long nowMillis) {
         GossipLink gossipLink = links.get(link);
         if (gossipLink != null) {
             gossipLink.leaveMesh(nowMillis + Math.max(backoffMillis, limits.pruneBackoffMillis() / 2));

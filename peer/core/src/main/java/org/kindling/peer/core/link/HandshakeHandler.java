@@ -106,7 +106,7 @@ public final class HandshakeHandler {
     }
 
     /** Answers a proof of membership with the own one and Hello, and a wrong one not at all. */
-    public Optional<Fault> heardKnock(LinkId link, Message.Knock knock, long nowMillis) {
+    public Optional<Fault> onKnock(LinkId link, Message.Knock knock, long nowMillis) {
         Optional<PublicKey> key = sessions.pendingKey(link);
         if (key.isEmpty()) {
             return Optional.of(Fault.OUT_OF_TURN);
@@ -114,7 +114,7 @@ public final class HandshakeHandler {
         if (admission.isAnswered(link)) {
             return Optional.of(Fault.UNKNOWN_MESSAGE);
         }
-        Admission.Outcome outcome = admission.heard(link, key.get(), knock, nowMillis);
+        Admission.Outcome outcome = admission.received(link, key.get(), knock, nowMillis);
         if (outcome instanceof Admission.Outcome.Ignored) {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
@@ -167,7 +167,7 @@ public final class HandshakeHandler {
                 Height.GENESIS, chain.headerAt(Height.GENESIS).orElseThrow().id(), BigInteger.ZERO);
     }
 
-    public void heardHello(LinkId link, Message.Hello hello, long nowMillis) {
+    public void onHello(LinkId link, Message.Hello hello, long nowMillis) {
         if (!delayedHellos.contains(link)) {
             handshake(link, hello, nowMillis);
         } else if (!delayedHellos.keep(link, hello)) {

@@ -79,7 +79,7 @@ public final class LinkLifecycle {
 
     /** The message as far as this link may send it. */
     public Optional<Message> taken(LinkId link, Message message) {
-        members.heard(link, message);
+        members.received(link, message);
         return admission.taken(link, message);
     }
 
@@ -100,9 +100,9 @@ public final class LinkLifecycle {
     }
 
     /** Handles a Goodbye; its reason is not scored as a fault of either end. */
-    public void heardGoodbye(LinkId link, Fault reason, long nowMillis) {
+    public void onGoodbye(LinkId link, Fault reason, long nowMillis) {
         out.close(link, reason);
-        members.heardGoodbye(link, reason, nowMillis);
+        members.onGoodbye(link, reason, nowMillis);
         Optional<Session> refused = sessions.find(link)
                 .filter(session ->
                         session.isOutbound() && nowMillis - session.sinceMillis() <= limits.handshakeMillis());

@@ -84,7 +84,7 @@ public final class ReceiptHandler {
     }
 
     /** @return the fault of a link that shows a receipt of another node */
-    public Optional<Fault> heard(LinkId from, TrackerHead head, long nowMillis) {
+    public Optional<Fault> received(LinkId from, TrackerHead head, long nowMillis) {
         Optional<Session> session = sessions.find(from);
         if (session.isEmpty() || !head.content().network().equals(announced)) {
             return Optional.empty();

@@ -161,7 +161,7 @@ public final class Admission {
     }
 
     /** Judges the first message of a link that is not answered yet. */
-    public Outcome heard(LinkId link, PublicKey from, Message.Knock knock, long nowMillis) {
+    public Outcome received(LinkId link, PublicKey from, Message.Knock knock, long nowMillis) {
         Optional<Claim> claim = secret.flatMap(known -> known.open(from, self, knock.proof()));
         if (claim.isEmpty()) {
             return new Outcome.Ignored();

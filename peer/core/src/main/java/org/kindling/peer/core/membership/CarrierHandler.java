@@ -46,7 +46,7 @@ public final class CarrierHandler {
     private boolean isSynced;
     private long nextCheckMillis;
 
-    private record Known(Carrier carrier, long heardMillis) {}
+    private record Known(Carrier carrier, long receivedMillis) {}
 
     public CarrierHandler(PeerSetup setup, MemberLedger ledger, Sessions sessions, Outbox out, long nowMillis) {
         this.ledger = ledger;
@@ -82,7 +82,7 @@ public final class CarrierHandler {
     }
 
     /** @return the fault of the link, if any */
-    public Optional<Fault> heard(LinkId from, Message.Carries message, long nowMillis) {
+    public Optional<Fault> received(LinkId from, Message.Carries message, long nowMillis) {
         Carrier carrier = message.carrier();
         boolean isOfSender = sessions.find(from)
                 .filter(session -> session.key().equals(carrier.node()))
@@ -104,7 +104,7 @@ public final class CarrierHandler {
         Known known = validators.get(carrier.validator());
         boolean isLater = known == null
                 || carrier.sinceMillis() > known.carrier().sinceMillis()
-                        && nowMillis >= known.heardMillis() + RELAY_MILLIS;
+                        && nowMillis >= known.receivedMillis() + RELAY_MILLIS;
         return isLater
                 && isOfTwoKeys(carrier)
                 && !carrier.node().equals(self)

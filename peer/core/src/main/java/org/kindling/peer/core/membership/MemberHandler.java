@@ -49,15 +49,15 @@ public final class MemberHandler {
     }
 
     /** Notes the reason with which the remote end has closed a link. */
-    public void heardGoodbye(LinkId link, Fault reason, long nowMillis) {
+    public void onGoodbye(LinkId link, Fault reason, long nowMillis) {
         if (notices.turnedAway(link, reason, nowMillis)) {
             nextCheckMillis = nowMillis;
         }
     }
 
     /** Notes that a link has sent this message, which may show that a refusal no longer holds. */
-    public void heard(LinkId link, Message message) {
-        notices.heard(link, message);
+    public void received(LinkId link, Message message) {
+        notices.received(link, message);
     }
 
     public void tipMoved() {

@@ -76,7 +76,7 @@ public final class MemberJoin {
         Address address = Address.of(self);
         Transaction join = new TransactionBody(
                         spec.id(),
-                        spec.branch(),
+                        spec.rulesId(),
                         self,
                         own.nextNonce(address, ledger.account(address), mempool),
                         Amount.ZERO,

@@ -69,7 +69,7 @@ public final class RefusalNotices {
     }
 
     /** Forgets a notice once its sender treats this peer as a member; if that was unproven, once any member does. */
-    void heard(LinkId link, Message message) {
+    void received(LinkId link, Message message) {
         if (notice.isPresent() && Admission.isForMembers(message)) {
             notice = notice.filter(told -> !admission.keyOf(link).equals(Optional.of(told.from()))
                     && (told.isProven() || !admission.isProven(link)));

@@ -20,7 +20,7 @@ public final class Session {
     private ChainTip tip;
     private long pingMillis = Long.MAX_VALUE;
     private long latestPingMillis = Long.MAX_VALUE;
-    private long heardAtMillis;
+    private long lastSeenMillis;
     private long usefulAtMillis;
     private long nextPingAtMillis;
     private long pingNonce;
@@ -33,7 +33,7 @@ public final class Session {
         this.clockOffsetMillis = offset(hello.timeMillis(), handshake.begunMillis(), nowMillis);
         this.misbehaviourScore = new MisbehaviourScore(nowMillis);
         this.tip = hello.tip();
-        this.heardAtMillis = nowMillis;
+        this.lastSeenMillis = nowMillis;
         this.nextPingAtMillis = nextPingAtMillis;
     }
 
@@ -43,8 +43,8 @@ public final class Session {
      * <p>Rationale: on a busy machine a Hello may wait for seconds before it is handled. An offset that this delay
      * explains is no clock error.
      */
-    private static long offset(long theirsMillis, long begunMillis, long heardMillis) {
-        return Math.max(0, theirsMillis - heardMillis) + Math.min(0, theirsMillis - begunMillis);
+    private static long offset(long theirsMillis, long begunMillis, long receivedMillis) {
+        return Math.max(0, theirsMillis - receivedMillis) + Math.min(0, theirsMillis - begunMillis);
     }
 
     public LinkId link() {
@@ -104,7 +104,7 @@ public final class Session {
     }
 
     /** Stores a claimed tip if it is heavier than the previous one. */
-    public void heardTip(ChainTip claimed) {
+    public void onTip(ChainTip claimed) {
         if (claimed.work().compareTo(tip.work()) > 0) {
             tip = claimed;
         }
@@ -160,12 +160,12 @@ public final class Session {
         return usefulAtMillis;
     }
 
-    long heardAtMillis() {
-        return heardAtMillis;
+    long lastSeenMillis() {
+        return lastSeenMillis;
     }
 
     void markAlive(long nowMillis) {
-        heardAtMillis = nowMillis;
+        lastSeenMillis = nowMillis;
     }
 
     long nextPingAtMillis() {

@@ -357,7 +357,7 @@ public final class Sessions {
             }
         }
         for (Session session : settled.values()) {
-            if (nowMillis - session.heardAtMillis() >= limits.deadMillis()) {
+            if (nowMillis - session.lastSeenMillis() >= limits.deadMillis()) {
                 expired.add(new ExpiredLink(session.link(), Fault.SILENT));
             } else if (nowMillis >= session.nextPingAtMillis()) {
                 Message.Ping ping = session.ping(random.nextLong(), nowMillis, nextPing(nowMillis));
@@ -375,7 +375,7 @@ public final class Sessions {
                 deadlineMillis = Math.min(deadlineMillis, link.sinceMillis() + limits.handshakeMillis());
             }
             for (Session link : settled.values()) {
-                long silentMillis = link.heardAtMillis() + limits.deadMillis();
+                long silentMillis = link.lastSeenMillis() + limits.deadMillis();
                 deadlineMillis = Math.min(deadlineMillis, Math.min(link.nextPingAtMillis(), silentMillis));
             }
         }

@@ -98,7 +98,7 @@ public final class Sync {
     }
 
     /** Handles accepted headers up to {@code last}; a full message means that there are more. */
-    public void heardHeaders(LinkId link, int count, Optional<Hash> last, long nowMillis, Outbox out) {
+    public void onHeaders(LinkId link, int count, Optional<Hash> last, long nowMillis, Outbox out) {
         SyncPeer syncPeer = peers.get(link);
         if (syncPeer == null) {
             return;
@@ -196,12 +196,12 @@ public final class Sync {
     }
 
     /** Handles a full block, requested or not. */
-    public void heardBlock(Hash block) {
+    public void onBlock(Hash block) {
         requests.close(block).map(peers::get).ifPresent(SyncPeer::deliveredBlock);
         failedRequests.arrived(block);
     }
 
-    public void heardNotFound(LinkId link, List<Hash> blocks, long nowMillis) {
+    public void onNotFound(LinkId link, List<Hash> blocks, long nowMillis) {
         for (Hash block : blocks) {
             if (requests.isRequestedFrom(block, link)) {
                 requests.close(block).map(peers::get).ifPresent(syncPeer -> {

@@ -87,7 +87,7 @@ public final class TransactionHandler {
     }
 
     /** @return the fault of the link, if any; then none of the received transactions counts as seen */
-    public Optional<Fault> heard(LinkId from, List<Transaction> received) {
+    public Optional<Fault> received(LinkId from, List<Transaction> received) {
         List<Transaction> unchecked = gossip.filterNew(from, received);
         List<Transaction> worthChecking = new ArrayList<>();
         Origin origin = Origin.of(node(from));

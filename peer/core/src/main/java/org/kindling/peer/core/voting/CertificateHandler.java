@@ -64,7 +64,7 @@ public final class CertificateHandler {
         this.rules = VotingRules.of(spec);
     }
 
-    public void heard(LinkId from, Certificate certificate) {
+    public void received(LinkId from, Certificate certificate) {
         boolean isWorthChecking =
                 rules.makesFinal(certificate.content()) && isNew(certificate) && isOfKnownValidators(certificate);
         if (isWorthChecking && inCheck.add(from)) {

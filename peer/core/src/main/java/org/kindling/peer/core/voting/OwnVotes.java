@@ -93,17 +93,18 @@ public final class OwnVotes {
     }
 
     /** Learns from a correctly signed vote what the local key has signed, and whether a second signer uses it. */
-    void heard(Vote vote) {
+    void received(Vote vote) {
         if (!vote.validator().equals(validator.publicKey())) {
             return;
         }
-        boolean wasDetected = hasTwin();
-        SigningGuard.Origin origin = guard.heardOwn(vote);
-        if (hasTwin() && !wasDetected) {
+        boolean wasDetected = hasDoppelganger();
+        SigningGuard.Origin origin = guard.onOwnVote(vote);
+        if (hasDoppelganger() && !wasDetected) {
             out.report(new VotingFact.TwinHeard(
                     validator.publicKey(), vote.target().slot()));
         }
-        if (origin == SigningGuard.Origin.TWIN || origin == SigningGuard.Origin.FORGOTTEN && !isHistoryMissing()) {
+        if (origin == SigningGuard.Origin.DOPPELGANGER
+                || origin == SigningGuard.Origin.FORGOTTEN && !isHistoryMissing()) {
             persistSigned();
         }
     }
@@ -135,7 +136,7 @@ public final class OwnVotes {
     }
 
     /** Whether a second signer with the local key was detected. */
-    public boolean hasTwin() {
+    public boolean hasDoppelganger() {
         return guard.signed().hasTwin();
     }
 
@@ -154,7 +155,7 @@ public final class OwnVotes {
      */
     public long silentUntilMillis() {
         Slot signed = guard.signed().target();
-        return !hasTwin() && signed.isAfter(next.plus(1)) ? spec.beginOf(signed) : 0;
+        return !hasDoppelganger() && signed.isAfter(next.plus(1)) ? spec.beginOf(signed) : 0;
     }
 
     public long nextDeadline() {
@@ -240,7 +241,7 @@ public final class OwnVotes {
                 ? target(slot, source.slot())
                         .map(chain.checkpoints()::at)
                         .filter(to -> chain.checkpoints().isOn(to, source))
-                        .map(to -> new Vote.Content(network, spec.branch(), source, to))
+                        .map(to -> new Vote.Content(network, spec.rulesId(), source, to))
                 : Optional.empty();
     }
 

@@ -56,7 +56,7 @@ public final class VoteHandler {
         this.out = out;
     }
 
-    public void heard(LinkId from, List<Vote> votes) {
+    public void received(LinkId from, List<Vote> votes) {
         gossip.noteVotes(from, votes);
         List<Vote> unchecked = votes.stream().filter(this::isWorthChecking).toList();
         if (!unchecked.isEmpty() && inCheck.size() + unchecked.size() <= IN_CHECK_MAX) {
@@ -90,7 +90,7 @@ public final class VoteHandler {
         operation.votes().forEach(inCheck::remove);
         List<Vote> newVotes = new ArrayList<>();
         for (Vote vote : outcome.trulySigned()) {
-            ownVotes.heard(vote);
+            ownVotes.received(vote);
             if (count(vote, changes)) {
                 newVotes.add(vote);
             }
@@ -124,7 +124,7 @@ public final class VoteHandler {
     /** Counts the votes in an applied block, and votes received before it. */
     public List<ChainChange> applied(Block block) {
         List<ChainChange> changes = new ArrayList<>();
-        block.votes().cast().forEach(ownVotes::heard);
+        block.votes().cast().forEach(ownVotes::received);
         uncounted(block).forEach(vote -> count(vote, changes));
         early.remove(block.id()).forEach(vote -> count(vote, changes));
         changes.addAll(finality.applied(block.id(), out));

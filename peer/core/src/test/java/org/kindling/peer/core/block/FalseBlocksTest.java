@@ -128,8 +128,8 @@ final class FalseBlocksTest {
     @Test
     void forgedEvidenceIsRefused() {
         KeyPair attacker = FOUNDERS.get(0);
-        Vote one = vote(SPEC.branch(), 1).sign(attacker);
-        Vote other = vote(SPEC.branch(), 2).sign(attacker);
+        Vote one = vote(SPEC.rulesId(), 1).sign(attacker);
+        Vote other = vote(SPEC.rulesId(), 2).sign(attacker);
         TwoVotes invented = TwoVotes.of(
                 new Vote(one.content(), FOUNDERS.get(1).publicKey(), one.signature()),
                 new Vote(other.content(), FOUNDERS.get(1).publicKey(), other.signature()));
@@ -142,7 +142,7 @@ final class FalseBlocksTest {
 
     @Test
     void evidenceFromAnotherNetworkBranchIsRefused() {
-        int elsewhere = SPEC.branch() + 1;
+        int elsewhere = SPEC.rulesId() + 1;
         TwoVotes foreign = TwoVotes.of(
                 vote(elsewhere, 1).sign(FOUNDERS.get(1)), vote(elsewhere, 2).sign(FOUNDERS.get(1)));
         Block honest = chain.grow();
@@ -156,7 +156,7 @@ final class FalseBlocksTest {
     void unstakingMoreThanTheStakeIsRefused() {
         Payload more = new Payload.Unstake(FOUNDERS.get(0).publicKey(), Amount.of(1));
         Transaction order = new TransactionBody(
-                        SPEC.id(), SPEC.branch(), BOB.publicKey(), 0, Amount.of(10), Height.of(100), more)
+                        SPEC.id(), SPEC.rulesId(), BOB.publicKey(), 0, Amount.of(10), Height.of(100), more)
                 .sign(BOB);
 
         one.step(new Event.Submitted(new Token(7), order));

@@ -90,7 +90,7 @@ public final class BlockFixture {
 
     public static TransactionBody body(KeyPair from, long nonce, long fee, Payload payload) {
         return new TransactionBody(
-                SPEC.id(), SPEC.branch(), from.publicKey(), nonce, Amount.of(fee), Height.of(1_000), payload);
+                SPEC.id(), SPEC.rulesId(), from.publicKey(), nonce, Amount.of(fee), Height.of(1_000), payload);
     }
 
     public NetworkSpec spec() {

@@ -40,7 +40,7 @@ final class GenesisTest {
                 "twin",
                 SPEC.genesisTimeMillis(),
                 SPEC.addressPrefix(),
-                SPEC.branch(),
+                SPEC.rulesId(),
                 SPEC.rules(),
                 SPEC.blockReward(),
                 SPEC.feePerKibMin(),

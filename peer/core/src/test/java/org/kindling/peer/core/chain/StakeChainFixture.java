@@ -75,7 +75,7 @@ public final class StakeChainFixture {
                 "turns",
                 like.genesisTimeMillis(),
                 like.addressPrefix(),
-                like.branch(),
+                like.rulesId(),
                 new NetworkSpec.Rules.Stake(),
                 like.blockReward(),
                 like.feePerKibMin(),
@@ -111,7 +111,7 @@ public final class StakeChainFixture {
                 mempool.nextNonce(Address.of(from.publicKey()), chain().state().account(Address.of(from.publicKey())));
         Transaction order = new TransactionBody(
                         spec.id(),
-                        spec.branch(),
+                        spec.rulesId(),
                         from.publicKey(),
                         nonce,
                         Amount.of(10),
@@ -163,7 +163,7 @@ public final class StakeChainFixture {
     public List<Vote> votes(KeyPair... voters) {
         Vote.Content content = new Vote.Content(
                 spec.id(),
-                spec.branch(),
+                spec.rulesId(),
                 chain().votesInBlocks().justified(),
                 chain().checkpoints().at(Slot.of(slot)));
         return Arrays.stream(voters).map(content::sign).toList();

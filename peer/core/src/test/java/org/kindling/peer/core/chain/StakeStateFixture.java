@@ -44,7 +44,7 @@ public final class StakeStateFixture {
                 "stakes",
                 like.genesisTimeMillis(),
                 like.addressPrefix(),
-                like.branch(),
+                like.rulesId(),
                 new NetworkSpec.Rules.Stake(),
                 like.blockReward(),
                 like.feePerKibMin(),
@@ -69,7 +69,7 @@ public final class StakeStateFixture {
     public Transaction order(KeyPair from, Payload payload) {
         long nonce = state.accounts().account(address(from)).nonce();
         return new TransactionBody(
-                        SPEC.id(), SPEC.branch(), from.publicKey(), nonce, Amount.of(10), Height.of(1_000), payload)
+                        SPEC.id(), SPEC.rulesId(), from.publicKey(), nonce, Amount.of(10), Height.of(1_000), payload)
                 .sign(from);
     }
 
@@ -114,6 +114,6 @@ public final class StakeStateFixture {
     private static Vote vote(KeyPair validator, int block) {
         Checkpoint source = new Checkpoint(Slot.GENESIS, Hash.ZERO);
         Checkpoint target = new Checkpoint(Slot.of(5), Hash.sha256(new byte[] {(byte) block}));
-        return new Vote.Content(SPEC.id(), SPEC.branch(), source, target).sign(validator);
+        return new Vote.Content(SPEC.id(), SPEC.rulesId(), source, target).sign(validator);
     }
 }

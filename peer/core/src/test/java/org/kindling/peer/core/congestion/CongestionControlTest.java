@@ -141,21 +141,21 @@ final class CongestionControlTest {
             control.applied(new Arrival(1, 0, false), NONE, now);
         }
 
-        assertThat(control.standInWaitMillis(LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
-        assertThat(control.standInWaitMillis(500, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
+        assertThat(control.fallbackWaitMillis(500, 0)).isZero();
     }
 
     @Test
     void aStandInWaitsLongerThanBlocksUsuallyTake() {
-        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isZero();
 
         for (int i = 0; i < 20; i++) {
             control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
         }
-        assertThat(control.standInWaitMillis(LOADED, 0)).isBetween(140L, 250L);
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isBetween(140L, 250L);
 
         full(20, 5 * SLOT);
-        assertThat(control.standInWaitMillis(LOADED, 0)).isEqualTo(SLOT / 2);
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(SLOT / 2);
     }
 
     @Test
@@ -168,7 +168,7 @@ final class CongestionControlTest {
     void aBlockLeavesOutUnsentTransactionsAndAStandInWaitsLongest() {
         assertThat(control.nextBlockBytesMax(LOADED, 30_000)).isEqualTo(LOADED - 30_000);
         assertThat(control.nextBlockBytesMax(LOADED, 2 * LOADED)).isZero();
-        assertThat(control.standInWaitMillis(LOADED, 30_000)).isEqualTo(SLOT / 2);
+        assertThat(control.fallbackWaitMillis(LOADED, 30_000)).isEqualTo(SLOT / 2);
     }
 
     @Test
@@ -181,7 +181,7 @@ final class CongestionControlTest {
         }
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isZero();
     }
 
     @Test
@@ -191,7 +191,7 @@ final class CongestionControlTest {
         full(50, 100 * SLOT);
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.standInWaitMillis(LOADED, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isZero();
     }
 
     @Test

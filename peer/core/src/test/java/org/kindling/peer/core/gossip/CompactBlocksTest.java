@@ -49,7 +49,7 @@ class CompactBlocksTest {
 
     @Test
     void aBlockWithOnlyKnownTransactionsIsCompleteAtOnce() {
-        Assembly assembly = blocks.heard(LINK, compact(), id -> find(id, first, second), NOW, out);
+        Assembly assembly = blocks.received(LINK, compact(), id -> find(id, first, second), NOW, out);
 
         assertThat(assembly).isEqualTo(new Assembly.Complete(block, List.of()));
     }
@@ -58,7 +58,7 @@ class CompactBlocksTest {
     void transactionsOfACompetingBlockAreNotRequested() {
         blocks.remember(new BlockFixture().next(new BlockFixture().genesis(), first));
 
-        Assembly assembly = blocks.heard(LINK, compact(), id -> find(id, second), NOW, out);
+        Assembly assembly = blocks.received(LINK, compact(), id -> find(id, second), NOW, out);
 
         assertThat(assembly).isEqualTo(new Assembly.Complete(block, List.of(first)));
         assertThat(out.drain()).isEmpty();
@@ -78,19 +78,19 @@ class CompactBlocksTest {
 
     @Test
     void onlyMissingTransactionsAreRequested() {
-        blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
+        blocks.received(LINK, compact(), id -> find(id, first), NOW, out);
 
         assertThat(out.drain())
                 .containsExactly(new Action.Send(LINK, new Message.GetBlockTransactions(block.id(), List.of(1))));
-        assertThat(blocks.heard(LINK, new Message.BlockTransactions(block.id(), List.of(second))))
+        assertThat(blocks.received(LINK, new Message.BlockTransactions(block.id(), List.of(second))))
                 .contains(new Assembly.Complete(block, List.of(second)));
     }
 
     @Test
     void aWrongTransactionLeadsToARequestForTheFullBlock() {
-        blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
+        blocks.received(LINK, compact(), id -> find(id, first), NOW, out);
 
-        Optional<Assembly> assembly = blocks.heard(LINK, new Message.BlockTransactions(block.id(), List.of(first)));
+        Optional<Assembly> assembly = blocks.received(LINK, new Message.BlockTransactions(block.id(), List.of(first)));
 
         assertThat(assembly).contains(new Assembly.NeedsFullBlock());
         assertThat(blocks.isAssembling(block.id())).isFalse();
@@ -98,16 +98,16 @@ class CompactBlocksTest {
 
     @Test
     void unrequestedTransactionsAreIgnored() {
-        blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
+        blocks.received(LINK, compact(), id -> find(id, first), NOW, out);
 
-        assertThat(blocks.heard(OTHER, new Message.BlockTransactions(block.id(), List.of(second))))
+        assertThat(blocks.received(OTHER, new Message.BlockTransactions(block.id(), List.of(second))))
                 .isEmpty();
         assertThat(blocks.isAssembling(block.id())).isTrue();
     }
 
     @Test
     void requestsTimeOut() {
-        blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
+        blocks.received(LINK, compact(), id -> find(id, first), NOW, out);
 
         assertThat(blocks.takeExpired(NOW + limits.compactTimeoutMillis() - 1)).isEmpty();
         assertThat(blocks.takeExpired(NOW + limits.compactTimeoutMillis())).containsExactly(LINK);
@@ -116,11 +116,11 @@ class CompactBlocksTest {
 
     @Test
     void notFoundFromAnotherLinkIsIgnored() {
-        blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
+        blocks.received(LINK, compact(), id -> find(id, first), NOW, out);
 
-        blocks.heardNotFound(OTHER, block.id());
+        blocks.onNotFound(OTHER, block.id());
         boolean isStillOpen = blocks.isAssembling(block.id());
-        blocks.heardNotFound(LINK, block.id());
+        blocks.onNotFound(LINK, block.id());
 
         assertThat(isStillOpen).isTrue();
         assertThat(blocks.isAssembling(block.id())).isFalse();
@@ -129,12 +129,13 @@ class CompactBlocksTest {
     @Test
     void anOutboundLinkIsAskedInAdditionToAnInboundOne() {
         LinkId dialled = new LinkId(Direction.OUTBOUND, 1);
-        blocks.heard(LINK, compact(), id -> find(id, first), NOW, out);
+        blocks.received(LINK, compact(), id -> find(id, first), NOW, out);
         boolean isOtherCallerAsked = !blocks.isCovered(block.id(), OTHER);
         boolean isDialledAsked = !blocks.isCovered(block.id(), dialled);
 
-        blocks.heard(dialled, compact(), id -> find(id, first), NOW, out);
-        Optional<Assembly> assembly = blocks.heard(dialled, new Message.BlockTransactions(block.id(), List.of(second)));
+        blocks.received(dialled, compact(), id -> find(id, first), NOW, out);
+        Optional<Assembly> assembly =
+                blocks.received(dialled, new Message.BlockTransactions(block.id(), List.of(second)));
 
         assertThat(isOtherCallerAsked).isFalse();
         assertThat(isDialledAsked).isTrue();
@@ -146,6 +147,7 @@ class CompactBlocksTest {
     void aWrongNumberOfShortIdsNeedsTheFullBlock() {
         Message.CompactBlock cut = new Message.CompactBlock(block.header(), List.of(1L), BlockVotes.NONE);
 
-        assertThat(blocks.heard(LINK, cut, id -> Optional.empty(), NOW, out)).isEqualTo(new Assembly.NeedsFullBlock());
+        assertThat(blocks.received(LINK, cut, id -> Optional.empty(), NOW, out))
+                .isEqualTo(new Assembly.NeedsFullBlock());
     }
 }

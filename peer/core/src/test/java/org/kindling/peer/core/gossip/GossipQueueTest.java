@@ -64,7 +64,7 @@ final class GossipQueueTest {
         if (message instanceof Message.Transactions batch) {
             received.addAll(batch.transactions());
         } else if (message instanceof Message.Ping ping) {
-            gossip.heardPong(link, new Message.Pong(ping.nonce()), 0, NOW);
+            gossip.onPong(link, new Message.Pong(ping.nonce()), 0, NOW);
             gossip.sendQueued(link, id -> Optional.ofNullable(waiting.get(id)), NOW, out);
         }
     }

@@ -156,7 +156,7 @@ class GossipTest {
     @Test
     void aRequestCancelsAnEarlierRefusal() {
         connect(2);
-        gossip.heardIDontWant(link(1), new Message.IDontWant(List.of(payment.id())));
+        gossip.onIDontWant(link(1), new Message.IDontWant(List.of(payment.id())));
         gossip.answer(link(1), new Message.IWant(List.of(payment.id())), List.of(), NOW, out);
         out.drain();
 
@@ -173,8 +173,8 @@ class GossipTest {
     void anotherAnnouncerIsAskedOnlyAfterATimeout() {
         connect(3);
 
-        gossip.heardIHave(link(0), announcement, NOW, out);
-        gossip.heardIHave(link(1), announcement, NOW, out);
+        gossip.onIHave(link(0), announcement, NOW, out);
+        gossip.onIHave(link(1), announcement, NOW, out);
         List<LinkId> first = receiversOf(Message.IWant.class);
         List<LinkId> late = gossip.wake(TIMED_OUT, out);
 
@@ -186,11 +186,11 @@ class GossipTest {
     @Test
     void aWithdrawnAnnouncementIsNoFaultAndAnotherLinkIsAsked() {
         connect(3);
-        gossip.heardIHave(link(0), announcement, NOW, out);
-        gossip.heardIHave(link(1), announcement, NOW, out);
+        gossip.onIHave(link(0), announcement, NOW, out);
+        gossip.onIHave(link(1), announcement, NOW, out);
         out.drain();
 
-        gossip.heardNotFound(link(0), new Message.NotFound(List.of(payment.id())));
+        gossip.onNotFound(link(0), new Message.NotFound(List.of(payment.id())));
         List<LinkId> late = gossip.wake(NOW + LIMITS.heartbeatMillis(), out);
 
         assertThat(late).isEmpty();
@@ -201,8 +201,8 @@ class GossipTest {
     void closedLinksAndIncludedTransactionsAreNoFault() {
         connect(3);
         Transaction mined = BlockFixture.pay(BlockFixture.CAROL, 0, BlockFixture.BOB, 1);
-        gossip.heardIHave(link(0), announcement, NOW, out);
-        gossip.heardIHave(link(1), new Message.IHave(List.of(mined.id())), NOW, out);
+        gossip.onIHave(link(0), announcement, NOW, out);
+        gossip.onIHave(link(1), new Message.IHave(List.of(mined.id())), NOW, out);
 
         gossip.lost(link(0));
         gossip.markIncluded(new BlockFixture().next(new BlockFixture().genesis(), mined));
@@ -214,14 +214,14 @@ class GossipTest {
     void falseAnnouncementsExhaustOnlyTheQuotaOfTheirLink() {
         connect(2);
         for (int message = 0; message < 5; message++) {
-            gossip.heardIHave(link(0), new Message.IHave(unknownIds(message)), NOW, out);
+            gossip.onIHave(link(0), new Message.IHave(unknownIds(message)), NOW, out);
         }
         long asked = out.drain().stream()
                 .mapToLong(action ->
                         ((Message.IWant) ((Action.Send) action).message()).ids().size())
                 .sum();
 
-        gossip.heardIHave(link(1), announcement, NOW, out);
+        gossip.onIHave(link(1), announcement, NOW, out);
 
         assertThat(asked).isEqualTo(LIMITS.wantedPerLink());
         assertThat(receiversOf(Message.IWant.class)).containsExactly(link(1));
@@ -264,7 +264,7 @@ class GossipTest {
     @Test
     void aDeclinedTransactionIsNotSent() {
         connect(4);
-        gossip.heardIDontWant(link(1), new Message.IDontWant(List.of(payment.id())));
+        gossip.onIDontWant(link(1), new Message.IDontWant(List.of(payment.id())));
 
         gossip.publish(List.of(payment), NOW, out);
 
@@ -274,7 +274,7 @@ class GossipTest {
     @Test
     void graftsCannotExceedTheBoundsOfTheMesh() {
         List<LinkId> links = connect(60);
-        links.forEach(link -> gossip.heardGraft(link, NOW, out));
+        links.forEach(link -> gossip.onGraft(link, NOW, out));
 
         gossip.wake(NOW + LIMITS.heartbeatMillis(), out);
 
@@ -293,11 +293,11 @@ class GossipTest {
                 .toList();
         LinkId first = inbound.get(0);
         inbound.forEach(link -> gossip.settled(link, List.of(), NOW, out));
-        gossip.heardPrune(first, new Message.Prune(0, List.of()), NOW);
-        inbound.subList(1, inbound.size()).forEach(link -> gossip.heardGraft(link, NOW, out));
+        gossip.onPrune(first, new Message.Prune(0, List.of()), NOW);
+        inbound.subList(1, inbound.size()).forEach(link -> gossip.onGraft(link, NOW, out));
         assertThat(inbound).filteredOn(gossip::isInMesh).isEqualTo(inbound.subList(1, LIMITS.meshMax() + 1));
 
-        gossip.heardGraft(first, NOW + LIMITS.pruneBackoffMillis(), out);
+        gossip.onGraft(first, NOW + LIMITS.pruneBackoffMillis(), out);
 
         assertThat(inbound).filteredOn(gossip::isInMesh).isEqualTo(inbound.subList(0, LIMITS.meshMax()));
     }
@@ -305,7 +305,7 @@ class GossipTest {
     @Test
     void aPrunedLinkIsNotGraftedDuringItsBackoff() {
         connect(5);
-        gossip.heardPrune(link(0), new Message.Prune(LIMITS.pruneBackoffMillis(), List.of()), NOW);
+        gossip.onPrune(link(0), new Message.Prune(LIMITS.pruneBackoffMillis(), List.of()), NOW);
 
         gossip.wake(NOW + LIMITS.heartbeatMillis(), out);
         boolean early = gossip.isInMesh(link(0));
@@ -348,7 +348,7 @@ class GossipTest {
                 new BlockFixture().genesis().header(),
                 Collections.nCopies(LIMITS.dontWantBytes() / Long.BYTES, payment));
         gossip.noteBlock(link(0), block.id());
-        gossip.heardIDontWant(link(1), new Message.IDontWant(List.of(block.id())));
+        gossip.onIDontWant(link(1), new Message.IDontWant(List.of(block.id())));
 
         gossip.decline(block, out);
         List<LinkId> declined = receiversOf(Message.IDontWant.class);

@@ -88,7 +88,7 @@ final class BlockTemplatesTest {
                 "voting",
                 SPEC.genesisTimeMillis(),
                 SPEC.addressPrefix(),
-                SPEC.branch(),
+                SPEC.rulesId(),
                 SPEC.rules(),
                 SPEC.blockReward(),
                 SPEC.feePerKibMin(),

@@ -74,7 +74,7 @@ public record ClubFixture(NetworkSpec spec) {
 
     public Transaction sign(KeyPair sender, long nonce, long expiry, Payload payload) {
         return new TransactionBody(
-                        spec.id(), spec.branch(), sender.publicKey(), nonce, Amount.ZERO, Height.of(expiry), payload)
+                        spec.id(), spec.rulesId(), sender.publicKey(), nonce, Amount.ZERO, Height.of(expiry), payload)
                 .sign(sender);
     }
 }

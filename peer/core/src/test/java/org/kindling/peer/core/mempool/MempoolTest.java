@@ -443,7 +443,7 @@ final class MempoolTest {
         TransactionBody body = body(from, nonce, 10, Payload.Transfer.to(address(BOB), Amount.of(5)));
         return new TransactionBody(
                         body.network(),
-                        body.branch(),
+                        body.rulesId(),
                         body.sender(),
                         nonce,
                         body.fee(),

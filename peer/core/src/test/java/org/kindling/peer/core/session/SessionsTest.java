@@ -346,8 +346,8 @@ class SessionsTest {
         Session session = establish(OTHER, inbound(1), 0);
         ChainTip heavy = new ChainTip(Height.of(5), Hash.ZERO, BigInteger.TEN);
 
-        session.heardTip(heavy);
-        session.heardTip(new ChainTip(Height.of(9), Hash.ZERO, BigInteger.TWO));
+        session.onTip(heavy);
+        session.onTip(new ChainTip(Height.of(9), Hash.ZERO, BigInteger.TWO));
 
         assertThat(session.tip()).isEqualTo(heavy);
     }

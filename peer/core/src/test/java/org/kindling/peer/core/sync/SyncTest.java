@@ -121,7 +121,7 @@ class SyncTest {
         List<Hash> ids = requested().get(FIRST);
         sync.settled(SECOND, tip(), NOW, out);
 
-        sync.heardNotFound(FIRST, ids, NOW);
+        sync.onNotFound(FIRST, ids, NOW);
         sync.requestBlocks(block -> false, NOW, out);
 
         assertThat(requested().keySet()).containsExactly(SECOND);
@@ -146,7 +146,7 @@ class SyncTest {
         sync.settled(FIRST, tip(), NOW, out);
         out.drain();
 
-        sync.heardHeaders(FIRST, Message.HEADERS_MAX, Optional.of(theirs.get(0).id()), NOW, out);
+        sync.onHeaders(FIRST, Message.HEADERS_MAX, Optional.of(theirs.get(0).id()), NOW, out);
 
         assertThat(headerRequests()).isEqualTo(1);
     }
@@ -200,9 +200,9 @@ class SyncTest {
         sync.settled(SECOND, tip(), NOW, out);
         out.drain();
 
-        sync.heardHeaders(FIRST, 0, Optional.empty(), NOW, out);
+        sync.onHeaders(FIRST, 0, Optional.empty(), NOW, out);
         List<LinkId> next = linksAskedForHeaders();
-        sync.heardHeaders(SECOND, 0, Optional.empty(), NOW, out);
+        sync.onHeaders(SECOND, 0, Optional.empty(), NOW, out);
 
         assertThat(next).containsExactly(SECOND);
         assertThat(linksAskedForHeaders()).isEmpty();
@@ -214,7 +214,7 @@ class SyncTest {
         sync.settled(SECOND, tip(), NOW, out);
         out.drain();
 
-        sync.heardHeaders(FIRST, Message.HEADERS_MAX, Optional.of(theirs.get(0).id()), NOW, out);
+        sync.onHeaders(FIRST, Message.HEADERS_MAX, Optional.of(theirs.get(0).id()), NOW, out);
 
         assertThat(linksAskedForHeaders()).containsExactlyInAnyOrder(FIRST, SECOND);
     }

@@ -78,7 +78,7 @@ final class FinalityTest {
         for (int slot = 0; slot < slots; slot++) {
             Vote.Content content = new Vote.Content(
                     spec.id(),
-                    spec.branch(),
+                    spec.rulesId(),
                     new Checkpoint(Slot.of(slot), genesis),
                     new Checkpoint(Slot.of(slot + 1), genesis));
             certificates.add(

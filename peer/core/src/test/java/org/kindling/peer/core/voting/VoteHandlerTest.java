@@ -70,7 +70,7 @@ final class VoteHandlerTest {
     /** A vote of the validator for this checkpoint. */
     private Vote.Content content(long slot, Hash block) {
         Checkpoint source = one.peer.view().finality().justified();
-        return new Vote.Content(SPEC.id(), SPEC.branch(), source, new Checkpoint(Slot.of(slot), block));
+        return new Vote.Content(SPEC.id(), SPEC.rulesId(), source, new Checkpoint(Slot.of(slot), block));
     }
 
     private boolean isCheckingSignatures() {
@@ -138,7 +138,7 @@ final class VoteHandlerTest {
             Checkpoint unknown = new Checkpoint(
                     Slot.of(now - i / 2 / many.size()), Hash.sha256(new byte[] {(byte) i, (byte) (i >> 8)}));
             Checkpoint source = crowd.peer.view().finality().justified();
-            votes.add(new Vote.Content(spec.id(), spec.branch(), source, unknown).sign(many.get(i / 2 % many.size())));
+            votes.add(new Vote.Content(spec.id(), spec.rulesId(), source, unknown).sign(many.get(i / 2 % many.size())));
         }
         for (int at = 0; at < votes.size(); at += BlockVotes.CAST_MAX) {
             crowd.hear(from, new Message.Votes(votes.subList(at, Math.min(votes.size(), at + BlockVotes.CAST_MAX))));

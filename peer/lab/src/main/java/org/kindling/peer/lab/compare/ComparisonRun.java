@@ -473,9 +473,9 @@ final class ComparisonRun {
 
         @Override
         public void stepped(ObservedStep observedStep) {
-            if (isCounting && observedStep.event() instanceof Event.MessageReceived heard) {
+            if (isCounting && observedStep.event() instanceof Event.MessageReceived received) {
                 messages++;
-                bytes += heard.sizeBytes();
+                bytes += received.sizeBytes();
             }
             if (observedStep.event() instanceof Event.TrackerAnswered answered && namesFalsePeers(answered)) {
                 misled.add(observedStep.peer().index());

@@ -61,13 +61,13 @@ public final class LabSeeds {
     }
 
     private List<Endpoint> neighboursOf(LabPeer asker) {
-        List<Endpoint> heard = new ArrayList<>();
+        List<Endpoint> received = new ArrayList<>();
         for (LabPeer peer : simulation.living()) {
-            boolean hasRoom = heard.size() < Event.SeedAnswered.ANSWERS_MAX;
+            boolean hasRoom = received.size() < Event.SeedAnswered.ANSWERS_MAX;
             if (hasRoom && !peer.equals(asker) && peer.plan().isReachable()) {
-                heard.add(peer.plan().endpoint());
+                received.add(peer.plan().endpoint());
             }
         }
-        return heard;
+        return received;
     }
 }

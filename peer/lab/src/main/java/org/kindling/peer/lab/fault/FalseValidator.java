@@ -157,7 +157,7 @@ public final class FalseValidator implements Actor {
         faultCounts.count("lie-vote");
         Checkpoint other = new Checkpoint(vote.target().slot(), target.get().parent());
         Vote.Content content = vote.content();
-        return new Vote.Content(content.network(), content.branch(), content.source(), other).sign(key);
+        return new Vote.Content(content.network(), content.rulesId(), content.source(), other).sign(key);
     }
 
     private Optional<Message> tampered(Message.CompactBlock honest, boolean isDeceived) {

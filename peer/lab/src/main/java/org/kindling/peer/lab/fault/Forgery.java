@@ -28,16 +28,16 @@ import org.kindling.protocol.message.Message;
  */
 final class Forgery {
     private final NetworkId network;
-    private final int branch;
+    private final int rulesId;
     private final KeyPair ownKey;
     private final PublicKey victim;
     private final SplittableRandom random;
     private final Set<Hash> forgedIds = new LinkedHashSet<>();
 
     /** @param victim the account that the forged transactions claim to spend from */
-    Forgery(NetworkId network, int branch, KeyPair ownKey, PublicKey victim, SplittableRandom random) {
+    Forgery(NetworkId network, int rulesId, KeyPair ownKey, PublicKey victim, SplittableRandom random) {
         this.network = network;
-        this.branch = branch;
+        this.rulesId = rulesId;
         this.ownKey = ownKey;
         this.victim = victim;
         this.random = random;
@@ -52,14 +52,14 @@ final class Forgery {
     Transaction transaction(long nonce) {
         TransactionBody body = new TransactionBody(
                 network,
-                branch,
+                rulesId,
                 victim,
                 nonce,
                 Amount.of(1_000),
                 Height.of(100_000),
                 Payload.Transfer.to(Address.of(ownKey.publicKey()), Amount.of(1 + random.nextInt(1_000))));
         Transaction honest = new TransactionBody(
-                        network, branch, ownKey.publicKey(), nonce, body.fee(), body.expiry(), body.payload())
+                        network, rulesId, ownKey.publicKey(), nonce, body.fee(), body.expiry(), body.payload())
                 .sign(ownKey);
         Transaction forged = new Transaction(body, honest.signature());
         forgedIds.add(forged.id());

@@ -58,7 +58,7 @@ public final class LyingPeer implements Actor {
             FaultCounts faultCounts,
             Instant now) {
         this.inner = inner;
-        this.forgery = new Forgery(setup.spec().id(), setup.spec().branch(), setup.key(), victim, random);
+        this.forgery = new Forgery(setup.spec().id(), setup.spec().rulesId(), setup.key(), victim, random);
         this.faultCounts = faultCounts;
         this.nextLieAt = now.plus(HONEST_PHASE);
     }
@@ -91,10 +91,10 @@ public final class LyingPeer implements Actor {
 
     /** Tracks the settled links and the newest honest block. */
     private void track(Event event, List<Action> actions) {
-        if (event instanceof Event.MessageReceived heard) {
-            if (heard.message() instanceof Message.Hello) {
-                settledLinks.add(heard.link());
-            } else if (heard.message() instanceof Message.CompactBlock compact) {
+        if (event instanceof Event.MessageReceived received) {
+            if (received.message() instanceof Message.Hello) {
+                settledLinks.add(received.link());
+            } else if (received.message() instanceof Message.CompactBlock compact) {
                 template = compact;
             }
         } else if (event instanceof Event.Disconnected gone) {

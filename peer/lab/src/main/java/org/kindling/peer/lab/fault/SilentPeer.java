@@ -81,7 +81,7 @@ public final class SilentPeer implements Actor {
         return PeerRecord.of(
                 setup.key(),
                 setup.spec().id(),
-                setup.spec().branch(),
+                setup.spec().rulesId(),
                 setup.reachableAt(),
                 now.toEpochMilli() + RECORD_MILLIS);
     }
@@ -99,8 +99,8 @@ public final class SilentPeer implements Actor {
     @Override
     public Step step(Instant now, Event event) {
         List<Action> actions = new ArrayList<>();
-        if (event instanceof Event.MessageReceived heard) {
-            answer(now, heard, actions);
+        if (event instanceof Event.MessageReceived received) {
+            answer(now, received, actions);
         } else if (event instanceof Event.Disconnected gone) {
             forget(gone.link());
         } else if (event instanceof Event.DialFailed failed) {
@@ -138,9 +138,9 @@ public final class SilentPeer implements Actor {
         }
     }
 
-    private void answer(Instant now, Event.MessageReceived heard, List<Action> actions) {
-        LinkId link = heard.link();
-        Message message = heard.message();
+    private void answer(Instant now, Event.MessageReceived received, List<Action> actions) {
+        LinkId link = received.link();
+        Message message = received.message();
         if (message instanceof Message.Hello hello) {
             actions.add(new Action.Send(link, hello(hello, now)));
             actions.add(new Action.Send(link, new Message.Graft()));

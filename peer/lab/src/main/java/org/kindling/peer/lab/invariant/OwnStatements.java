@@ -28,7 +28,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     private final Set<Hash> blocksOnDisk = new HashSet<>();
     private final Set<Hash> unsyncedBlocks = new HashSet<>();
     /** Own votes that came from other peers, because the disk was replaced since they were signed. */
-    private final Set<Vote> votesHeard = new HashSet<>();
+    private final Set<Vote> votesReceived = new HashSet<>();
 
     private final Set<Hash> unsyncedTransactions = new HashSet<>();
     private long sequenceOnDisk;
@@ -41,7 +41,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
         this.frozen = frozen;
         this.sequenceOnDisk = recoveredState.recordSequence();
         this.signedOnDisk = recoveredState.lastSigned();
-        recoveredState.certificates().forEach(certificate -> certificate.votes().forEach(this::heard));
+        recoveredState.certificates().forEach(certificate -> certificate.votes().forEach(this::received));
         recoveredState.headers().stream().filter(this::isOwn).forEach(header -> blocksOnDisk.add(header.id()));
     }
 
@@ -52,22 +52,22 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     }
 
     /** Another peer has sent these too, so that they may be relayed like any other transaction. */
-    void heard(List<Transaction> transactions) {
+    void received(List<Transaction> transactions) {
         if (!unsyncedTransactions.isEmpty()) {
             transactions.forEach(transaction -> unsyncedTransactions.remove(transaction.id()));
         }
     }
 
     /** Another peer has sent this header, so that it may be relayed even if this peer made it on an earlier disk. */
-    void heard(BlockHeader header) {
+    void received(BlockHeader header) {
         if (isOwn(header)) {
             blocksOnDisk.add(header.id());
         }
     }
 
-    void heard(Vote vote) {
+    void received(Vote vote) {
         if (isOwn(vote)) {
-            votesHeard.add(vote);
+            votesReceived.add(vote);
         }
     }
 
@@ -167,7 +167,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     }
 
     Optional<String> tooEarly(Vote vote) {
-        return isOwn(vote) && !votesHeard.contains(vote) && !signedOnDisk.covers(vote.content())
+        return isOwn(vote) && !votesReceived.contains(vote) && !signedOnDisk.covers(vote.content())
                 ? Optional.of("sends its " + vote + " before its signature is recorded on disk")
                 : Optional.empty();
     }

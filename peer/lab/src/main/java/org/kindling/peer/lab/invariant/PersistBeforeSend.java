@@ -69,10 +69,10 @@ final class PersistBeforeSend implements Invariant {
             own.submitted(submitted.transaction());
         } else if (event instanceof Event.Persisted persisted) {
             own.written(persisted.token());
-        } else if (event instanceof Event.MessageReceived heard) {
-            own.heard(transactionsIn(heard.message()));
-            headersIn(heard.message()).forEach(own::heard);
-            votesIn(heard.message()).forEach(own::heard);
+        } else if (event instanceof Event.MessageReceived received) {
+            own.received(transactionsIn(received.message()));
+            headersIn(received.message()).forEach(own::received);
+            votesIn(received.message()).forEach(own::received);
         }
     }
 

@@ -82,8 +82,8 @@ public final class FirstLinks implements StepListener {
         if (event instanceof Event.TrackerAnswered || event instanceof Event.SeedAnswered) {
             return Optional.of("was answered by " + event);
         }
-        return event instanceof Event.MessageReceived heard && !(heard.message() instanceof Message.Hello)
-                ? Optional.of("heard " + heard.message())
+        return event instanceof Event.MessageReceived received && !(received.message() instanceof Message.Hello)
+                ? Optional.of("heard " + received.message())
                 : Optional.empty();
     }
 

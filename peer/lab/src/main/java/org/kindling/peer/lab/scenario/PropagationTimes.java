@@ -24,7 +24,7 @@ public final class PropagationTimes implements StepListener {
     private final Simulation simulation;
     private final Predicate<LabPeer> isHonest;
     private final Map<Hash, Duration> published = new LinkedHashMap<>();
-    private final Map<Hash, Map<Integer, Duration>> heard = new LinkedHashMap<>();
+    private final Map<Hash, Map<Integer, Duration>> received = new LinkedHashMap<>();
     private boolean isOn;
 
     public PropagationTimes(Simulation simulation, Predicate<LabPeer> isHonest) {
@@ -64,7 +64,7 @@ public final class PropagationTimes implements StepListener {
     }
 
     private void arrived(Hash transaction, LabPeer peer) {
-        heard.computeIfAbsent(transaction, any -> new TreeMap<>()).putIfAbsent(peer.index(), simulation.elapsed());
+        received.computeIfAbsent(transaction, any -> new TreeMap<>()).putIfAbsent(peer.index(), simulation.elapsed());
     }
 
     /**
@@ -75,7 +75,7 @@ public final class PropagationTimes implements StepListener {
         List<Double> taken = new ArrayList<>();
         published.forEach((transaction, from) -> {
             for (LabPeer peer : peers) {
-                Duration at = heard.getOrDefault(transaction, Map.of()).get(peer.index());
+                Duration at = received.getOrDefault(transaction, Map.of()).get(peer.index());
                 taken.add(at == null ? JoinTimes.NEVER_SECONDS : Math.max(0, ScenarioRun.seconds(at.minus(from))));
             }
         });

@@ -114,7 +114,7 @@ final class SimulationFixture {
     /** The nonces of the received pings, in order. */
     static List<Long> pings(ScriptedPeer scripted) {
         return scripted.all(Event.MessageReceived.class).stream()
-                .map(heard -> ((Message.Ping) heard.message()).nonce())
+                .map(received -> ((Message.Ping) received.message()).nonce())
                 .toList();
     }
 }

@@ -125,8 +125,8 @@ final class SimulationTest {
                 new SimulationFixture(seed, 4, NetworkConditions.fair().withLoss(0.05));
         for (ScriptedPeer scripted : fixture.actors) {
             scripted.handler((now, event) ->
-                    event instanceof Event.MessageReceived heard && heard.message() instanceof Message.Ping ping
-                            ? List.of(SimulationFixture.ping(heard.link(), ping.nonce() + 1))
+                    event instanceof Event.MessageReceived received && received.message() instanceof Message.Ping ping
+                            ? List.of(SimulationFixture.ping(received.link(), ping.nonce() + 1))
                             : List.of());
         }
         for (int i = 1; i < 4; i++) {

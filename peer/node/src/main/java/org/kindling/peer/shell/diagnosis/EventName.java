@@ -10,8 +10,8 @@ public final class EventName {
 
     public static String of(Event event) {
         String kind = event.getClass().getSimpleName();
-        if (event instanceof Event.MessageReceived heard) {
-            return kind + " " + heard.message().getClass().getSimpleName() + " " + link(heard.link());
+        if (event instanceof Event.MessageReceived received) {
+            return kind + " " + received.message().getClass().getSimpleName() + " " + link(received.link());
         }
         if (event instanceof Event.Connected connected) {
             return kind + " " + link(connected.link());

@@ -56,7 +56,7 @@ final class RecentSlots {
             draft.votes.put(in.number(), contents);
             in.each(() -> {
                 Vote.Content content =
-                        new Vote.Content(rules.network(), rules.branch(), in.checkpoint(), in.checkpoint());
+                        new Vote.Content(rules.network(), rules.rulesId(), in.checkpoint(), in.checkpoint());
                 Set<PublicKey> signers = new TreeSet<>();
                 in.each(() -> signers.add(in.key()));
                 contents.put(content, signers);

@@ -46,7 +46,7 @@ public final class SigningGuard {
         /** It was signed before the start, and this was not known. */
         FORGOTTEN,
         /** Another machine signs with the same key. */
-        TWIN
+        DOPPELGANGER
     }
 
     /** Reason for not signing. */
@@ -56,7 +56,7 @@ public final class SigningGuard {
         /** A vote for the same or a later target, or from a later source, is signed. */
         SIGNED_LATER,
         /** Another machine signs with the same key. */
-        TWIN
+        DOPPELGANGER
     }
 
     /**
@@ -80,7 +80,7 @@ public final class SigningGuard {
     }
 
     /** Processes a received vote of the own key whose signature is valid. */
-    public Origin heardOwn(Vote vote) {
+    public Origin onOwnVote(Vote vote) {
         Check.argument(vote.validator().equals(self), "vote of %s instead of the own key", vote.validator());
         if (recentOwn.contains(vote.content()) || signedBefore.covers(vote.content()) || isTooLongAgo(vote)) {
             return Origin.KNOWN;
@@ -88,7 +88,7 @@ public final class SigningGuard {
         signed = signed.and(vote.content());
         if (vote.target().slot().isAfter(lastBeforeStart)) {
             signed = signed.withTwin();
-            return Origin.TWIN;
+            return Origin.DOPPELGANGER;
         }
         signedBefore = signedBefore.and(vote.content());
         return Origin.FORGOTTEN;
@@ -108,7 +108,7 @@ public final class SigningGuard {
     /** The reason against signing this vote; empty if it may be signed. */
     public Optional<Silence> silence(Vote.Content content) {
         if (signed.hasTwin()) {
-            return Optional.of(Silence.TWIN);
+            return Optional.of(Silence.DOPPELGANGER);
         }
         if (!content.target().slot().isAfter(listensUntil)) {
             return Optional.of(Silence.LISTENING);

@@ -12,13 +12,14 @@ import org.kindling.protocol.ledger.Voting;
  * Voting rules of a network.
  *
  * @param network the network that votes must name
- * @param branch the rule branch that votes must name. Rationale: two votes prove guilt only under the same rules, so
+ * @param rulesId the rule set that votes must name. Rationale: two votes prove guilt only under the same rules, so
  *     only such votes count together
  * @param interval slots from one checkpoint to the next
  * @param stall what happens to the weight of absent validators while nothing becomes final
  * @param operators the operators that may declare validators lost
  */
-public record VotingRules(NetworkId network, int branch, int interval, Voting.Stall stall, Voting.Operators operators) {
+public record VotingRules(
+        NetworkId network, int rulesId, int interval, Voting.Stall stall, Voting.Operators operators) {
     private static final int WINDOW = 32;
     private static final int INCLUSION = 2;
     private static final int STALL = 8;
@@ -31,7 +32,7 @@ public record VotingRules(NetworkId network, int branch, int interval, Voting.St
     public static VotingRules of(NetworkSpec spec) {
         return new VotingRules(
                 spec.id(),
-                spec.branch(),
+                spec.rulesId(),
                 spec.voting().checkpointSlots(),
                 spec.voting().stall(),
                 spec.voting().operators());
@@ -39,7 +40,7 @@ public record VotingRules(NetworkId network, int branch, int interval, Voting.St
 
     boolean isEnough(Recovery recovery) {
         return recovery.content().network().equals(network)
-                && recovery.content().branch() == branch
+                && recovery.content().rulesId() == rulesId
                 && recovery.isEnoughFor(operators);
     }
 
@@ -57,7 +58,7 @@ public record VotingRules(NetworkId network, int branch, int interval, Voting.St
     }
 
     boolean isOurs(Vote.Content content) {
-        return content.network().equals(network) && content.branch() == branch;
+        return content.network().equals(network) && content.rulesId() == rulesId;
     }
 
     public boolean isCheckpoint(Slot slot) {

@@ -26,7 +26,7 @@ public final class Proposer implements Producer {
     private final NetworkSpec spec;
     private final Templates templates;
     private final Supplier<BranchFinality> headFinality;
-    private final LongSupplier standInWaitMillis;
+    private final LongSupplier fallbackWaitMillis;
     private final KeyPair validator;
     private final Address rewardTo;
     private boolean isRunning;
@@ -41,7 +41,7 @@ public final class Proposer implements Producer {
 
     /**
      * @param headFinality finality as of the head
-     * @param standInWaitMillis how long a stand-in waits after the beginning of its turn
+     * @param fallbackWaitMillis how long a fallback proposer waits after the beginning of its turn
      * @param nowMillis time of the start; the slot of that time is skipped. Rationale: this validator may have made its
      *     block before the restart
      */
@@ -49,14 +49,14 @@ public final class Proposer implements Producer {
             NetworkSpec spec,
             Templates templates,
             Supplier<BranchFinality> headFinality,
-            LongSupplier standInWaitMillis,
+            LongSupplier fallbackWaitMillis,
             KeyPair validator,
             Address rewardTo,
             long nowMillis) {
         this.spec = spec;
         this.templates = templates;
         this.headFinality = headFinality;
-        this.standInWaitMillis = standInWaitMillis;
+        this.fallbackWaitMillis = fallbackWaitMillis;
         this.validator = validator;
         this.rewardTo = rewardTo;
         this.lastSlot = spec.slotAt(nowMillis);
@@ -98,7 +98,7 @@ public final class Proposer implements Producer {
             return nextSlot;
         }
         long begin = new ProposerSlot(slot, rank).beginMillis(spec);
-        return rank == 0 ? begin : Math.min(nextSlot, begin + standInWaitMillis.getAsLong());
+        return rank == 0 ? begin : Math.min(nextSlot, begin + fallbackWaitMillis.getAsLong());
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.kindling.protocol.ledger.Slot;
 /**
  * The part of a slot in which one rank may make the block: a sixteenth of the slot per rank, in rising order.
  *
- * @param rank 0 for the first choice, higher for stand-ins, see {@link ProposerOrder}
+ * @param rank 0 for the first choice, higher for fallback proposers, see {@link ProposerOrder}
  */
 public record ProposerSlot(Slot slot, int rank) {
     public static final int RANKS = 16;

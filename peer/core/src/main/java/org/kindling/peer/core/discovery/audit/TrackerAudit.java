@@ -113,7 +113,7 @@ public final class TrackerAudit implements ScheduledTask {
         String tracker = answer.tracker();
         AnnounceReply reply = answer.reply();
         suspect(tracker, statementsOf(tracker).answered(reply.head().content()));
-        suspect(tracker, checkStandings(statementsOf(tracker), asked, reply));
+        suspect(tracker, checkStatuses(statementsOf(tracker), asked, reply));
         OmissionCheck nodes = omissions.computeIfAbsent(tracker, any -> new OmissionCheck(book, connectedPeers));
         suspect(tracker, nodes.answered(asked, reply));
         askForRecords(nodes.pending(), out);
@@ -141,18 +141,18 @@ public final class TrackerAudit implements ScheduledTask {
     }
 
     /** @return the contradiction, if there is one */
-    private static Optional<TrackerFault> checkStandings(TrackerStatements known, Announce asked, AnnounceReply reply) {
+    private static Optional<TrackerFault> checkStatuses(TrackerStatements known, Announce asked, AnnounceReply reply) {
         List<NodeId> named = reply.records().stream().map(PeerRecord::nodeId).toList();
         boolean hasRoom = named.size() < asked.want();
         Optional<TrackerFault> contradiction = Optional.empty();
         for (int i = 0; i < asked.about().size(); i++) {
             NodeId node = asked.about().get(i);
-            Standing standing = reply.content().standings().get(i);
-            if (standing == Standing.ABSENT) {
+            Standing status = reply.content().standings().get(i);
+            if (status == Standing.ABSENT) {
                 Optional<TrackerFault> omission =
                         known.absent(node, reply.head().content().timeMillis());
                 contradiction = contradiction.or(() -> omission);
-            } else if (standing == Standing.NAMED && hasRoom && !named.contains(node)) {
+            } else if (status == Standing.NAMED && hasRoom && !named.contains(node)) {
                 contradiction = contradiction.or(() -> Optional.of(Kind.OMITS_PEER.with(node)));
             }
         }

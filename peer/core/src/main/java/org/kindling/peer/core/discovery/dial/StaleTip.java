@@ -214,7 +214,7 @@ public final class StaleTip implements ScheduledTask {
         }
         String since = "no block since " + Instant.ofEpochMilli(changedAtMillis);
         String state = extra == null ? since : since + ", an extra link is being tried";
-        PeerView.Standing standing = isStale ? PeerView.Standing.FAILS : PeerView.Standing.WAITING;
-        return Optional.of(new PeerView.Source("stale-tip", "extra link", standing, state, nextDialMillis));
+        PeerView.Standing status = isStale ? PeerView.Standing.FAILS : PeerView.Standing.WAITING;
+        return Optional.of(new PeerView.Source("stale-tip", "extra link", status, state, nextDialMillis));
     }
 }

@@ -20,7 +20,7 @@ final class PeerReach {
 
     private record Report(Message.Reach reach, long receivedMillis) {}
 
-    void heard(NodeId node, Message.Reach reach, long nowMillis) {
+    void received(NodeId node, Message.Reach reach, long nowMillis) {
         reports.renew(node, new Report(reach, nowMillis));
     }
 

@@ -24,8 +24,8 @@ public final class ReachReport {
     }
 
     /** Records the reach reported by a linked peer. */
-    public void heard(NodeId node, Message.Reach reach, long nowMillis) {
-        peerReach.heard(node, reach, nowMillis);
+    public void received(NodeId node, Message.Reach reach, long nowMillis) {
+        peerReach.received(node, reach, nowMillis);
     }
 
     /** This peer's own reach: its links, and all peers it could dial. */

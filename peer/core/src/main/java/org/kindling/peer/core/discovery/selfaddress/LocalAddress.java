@@ -150,10 +150,10 @@ public final class LocalAddress {
         String name = advertised.isEmpty()
                 ? "no address"
                 : String.join(", ", advertised.stream().map(Endpoint::toString).toList());
-        return new PeerView.Source("reachability", name, standing(nowMillis), state(nowMillis), 0);
+        return new PeerView.Source("reachability", name, status(nowMillis), state(nowMillis), 0);
     }
 
-    private PeerView.Standing standing(long nowMillis) {
+    private PeerView.Standing status(long nowMillis) {
         if (calledSinceMillis < Long.MAX_VALUE) {
             return PeerView.Standing.WORKS;
         }

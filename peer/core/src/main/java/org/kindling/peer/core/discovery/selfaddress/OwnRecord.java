@@ -151,7 +151,7 @@ public final class OwnRecord {
                         number,
                         localAddress.advertised(),
                         roles,
-                        setup.spec().branch(),
+                        setup.spec().rulesId(),
                         expiryMillis)
                 .sign(setup.key());
     }

@@ -110,7 +110,7 @@ final class KnownTracker {
         return Optional.ofNullable(suspicion == null ? silence : suspicion);
     }
 
-    PeerView.Standing standing() {
+    PeerView.Standing status() {
         if (suspicion != null) {
             return PeerView.Standing.SUSPECT;
         }

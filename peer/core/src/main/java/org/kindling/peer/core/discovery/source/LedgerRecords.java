@@ -20,7 +20,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * Peer records anchored in the ledger, read from the local chain, newest first. The last resort.
+ * Peer records published in the ledger, read from the local chain, newest first. The last resort.
  *
  * <p>Used at once if the address book is empty, otherwise after ten seconds without a link. Rationale: reading local
  * blocks costs no other peer anything, but a remembered peer is more likely to be online than one that once paid to be
@@ -146,7 +146,7 @@ public final class LedgerRecords implements PeerSource {
         }
     }
 
-    /** Expired records too yield an address hint: most anchored records have expired long ago. */
+    /** Expired records too yield an address hint: most published records have expired long ago. */
     private void add(PeerRecord record) {
         found.add(record);
         recordsFound++;
@@ -167,9 +167,9 @@ public final class LedgerRecords implements PeerSource {
 
     @Override
     public List<PeerView.Source> status() {
-        PeerView.Standing standing =
+        PeerView.Standing status =
                 nextMillis == Long.MAX_VALUE || recordsFound == 0 ? PeerView.Standing.WAITING : PeerView.Standing.WORKS;
         long nextTryMillis = nextMillis == Long.MAX_VALUE ? 0 : nextMillis;
-        return List.of(new PeerView.Source("ledger-records", "local chain", standing, state, nextTryMillis));
+        return List.of(new PeerView.Source("ledger-records", "local chain", status, state, nextTryMillis));
     }
 }

@@ -53,11 +53,11 @@ public final class ManualPeers implements PeerSource {
 
     @Override
     public List<PeerView.Source> status() {
-        return List.of(new PeerView.Source(
-                "manual", "capsule and operator", standing(), book.manual() + " always dialled", 0));
+        return List.of(
+                new PeerView.Source("manual", "capsule and operator", state(), book.manual() + " always dialled", 0));
     }
 
-    private Standing standing() {
+    private Standing state() {
         if (book.manual() == 0) {
             return Standing.OFF;
         }

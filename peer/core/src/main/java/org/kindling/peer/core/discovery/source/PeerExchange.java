@@ -92,9 +92,8 @@ public final class PeerExchange implements PeerSource {
     @Override
     public List<PeerView.Source> status() {
         int links = connectedPeers.size();
-        PeerView.Standing standing = links == 0 ? PeerView.Standing.WAITING : PeerView.Standing.WORKS;
+        PeerView.Standing status = links == 0 ? PeerView.Standing.WAITING : PeerView.Standing.WORKS;
         long nextTryMillis = nextMillis == Long.MAX_VALUE ? 0 : nextMillis;
-        return List.of(
-                new PeerView.Source("peer-exchange", "linked peers", standing, links + " to ask", nextTryMillis));
+        return List.of(new PeerView.Source("peer-exchange", "linked peers", status, links + " to ask", nextTryMillis));
     }
 }

@@ -12,10 +12,10 @@ public record RememberedPeers(AddressBook book, DialPlan dials) implements PeerS
     @Override
     public List<PeerView.Source> status() {
         String state = book.known() + " known, " + book.tried() + " tried, " + dials.pending() + " being dialled";
-        return List.of(new PeerView.Source("address-book", "remembered peers", standing(), state, 0));
+        return List.of(new PeerView.Source("address-book", "remembered peers", state(), state, 0));
     }
 
-    private Standing standing() {
+    private Standing state() {
         if (book.known() == 0) {
             return Standing.WAITING;
         }

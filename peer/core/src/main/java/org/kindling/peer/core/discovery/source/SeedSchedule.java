@@ -61,7 +61,7 @@ public final class SeedSchedule implements PeerSource {
             state += remark.isEmpty() ? "" : "; " + remark;
         }
 
-        PeerView.Standing standing() {
+        PeerView.Standing status() {
             if (isSilent) {
                 return PeerView.Standing.FAILS;
             }
@@ -207,7 +207,7 @@ public final class SeedSchedule implements PeerSource {
                 .map(queried -> new PeerView.Source(
                         queried.seed.kind().source(),
                         queried.seed.toString(),
-                        queried.standing(),
+                        queried.status(),
                         queried.description(),
                         isIsolated && !queried.isPending ? queried.nextTryMillis : 0,
                         Optional.empty(),

@@ -404,7 +404,7 @@ public final class TrackerSchedule implements PeerSource {
                 .map(tracker -> new PeerView.Source(
                         "tracker",
                         tracker.name(),
-                        tracker.standing(),
+                        tracker.status(),
                         tracker.state(),
                         tracker.nextTryMillis() == Long.MAX_VALUE ? 0 : tracker.nextTryMillis(),
                         tracker.fault()))

@@ -317,8 +317,8 @@ public final class StandIn {
 
     public PeerView.Source source() {
         PeerView.Standing unasked = mode == TrackerService.OFF ? PeerView.Standing.OFF : PeerView.Standing.WAITING;
-        PeerView.Standing standing = isServing ? PeerView.Standing.WORKS : unasked;
-        return new PeerView.Source("stand-in", "this peer as tracker", standing, state, 0).because(cause);
+        PeerView.Standing status = isServing ? PeerView.Standing.WORKS : unasked;
+        return new PeerView.Source("stand-in", "this peer as tracker", status, state, 0).because(cause);
     }
 
     /**

@@ -87,14 +87,14 @@ final class StateTransitionTest {
         assertRefused(Fault.BALANCE_TOO_LOW, pay(ALICE, 0, BOB, 999_991));
         assertRefused(Fault.FEE_TOO_LOW, transfer(ALICE, 0, 9, BOB, 5));
         assertRefused(Fault.FEE_TOO_LOW, order(ALICE, 0, 10, new Payload.Inscription(Bytes.wrap(new byte[1_024]))));
-        assertRefused(Fault.TRANSACTION_OF_ANOTHER_NETWORK, foreign(new NetworkId(Hash.ZERO), SPEC.branch(), 1_000));
-        assertRefused(Fault.TRANSACTION_OF_ANOTHER_NETWORK, foreign(SPEC.id(), SPEC.branch() + 1, 1_000));
-        assertRefused(Fault.TRANSACTION_EXPIRED, foreign(SPEC.id(), SPEC.branch(), 0));
+        assertRefused(Fault.TRANSACTION_OF_ANOTHER_NETWORK, foreign(new NetworkId(Hash.ZERO), SPEC.rulesId(), 1_000));
+        assertRefused(Fault.TRANSACTION_OF_ANOTHER_NETWORK, foreign(SPEC.id(), SPEC.rulesId() + 1, 1_000));
+        assertRefused(Fault.TRANSACTION_EXPIRED, foreign(SPEC.id(), SPEC.rulesId(), 0));
     }
 
     @Test
     void aTransactionIsValidUpToItsExpiryHeight() {
-        Transaction last = foreign(SPEC.id(), SPEC.branch(), 1);
+        Transaction last = foreign(SPEC.id(), SPEC.rulesId(), 1);
 
         assertThat(transition.apply(START, ONE, MINER, List.of(last))).isInstanceOf(StateTransition.Result.Moved.class);
     }

@@ -56,14 +56,14 @@ final class SigningGuardTest {
     void anUnknownNewerVoteOfTheOwnKeyStopsSigningEvenAfterRestarts() {
         SigningGuard guard = awake(5, 9);
 
-        assertThat(guard.heardOwn(vote(0, checkpoint(5, 0), checkpoint(9, 1)))).isEqualTo(Origin.KNOWN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(5, 0), checkpoint(9, 1)))).isEqualTo(Origin.KNOWN);
         assertThat(guard.silence(from(9, 10))).isEmpty();
-        assertThat(guard.heardOwn(vote(0, checkpoint(12, 0), checkpoint(20, 1))))
-                .isEqualTo(Origin.TWIN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(12, 0), checkpoint(20, 1))))
+                .isEqualTo(Origin.DOPPELGANGER);
 
-        assertThat(guard.silence(from(12, 30))).contains(Silence.TWIN);
+        assertThat(guard.silence(from(12, 30))).contains(Silence.DOPPELGANGER);
         assertThat(guard.signed()).isEqualTo(new LastSigned(Slot.of(12), Slot.of(20), true));
-        assertThat(awake(guard.signed()).silence(from(12, 30))).contains(Silence.TWIN);
+        assertThat(awake(guard.signed()).silence(from(12, 30))).contains(Silence.DOPPELGANGER);
     }
 
     @Test
@@ -71,8 +71,10 @@ final class SigningGuardTest {
         SigningGuard guard = awake(5, 9);
         guard.signs(from(9, 10));
 
-        assertThat(guard.heardOwn(vote(0, checkpoint(9, 0), checkpoint(10, 1)))).isEqualTo(Origin.KNOWN);
-        assertThat(guard.heardOwn(vote(0, checkpoint(9, 0), checkpoint(10, 2)))).isEqualTo(Origin.TWIN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(10, 1))))
+                .isEqualTo(Origin.KNOWN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(10, 2))))
+                .isEqualTo(Origin.DOPPELGANGER);
     }
 
     @Test
@@ -82,26 +84,27 @@ final class SigningGuardTest {
             guard.signs(from(9, target));
         }
 
-        assertThat(guard.heardOwn(vote(0, checkpoint(9, 0), checkpoint(10, 1)))).isEqualTo(Origin.KNOWN);
-        assertThat(guard.heardOwn(vote(0, checkpoint(9, 0), checkpoint(998, 1))))
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(10, 1))))
                 .isEqualTo(Origin.KNOWN);
-        assertThat(guard.heardOwn(vote(0, checkpoint(9, 0), checkpoint(998, 2))))
-                .isEqualTo(Origin.TWIN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(998, 1))))
+                .isEqualTo(Origin.KNOWN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(998, 2))))
+                .isEqualTo(Origin.DOPPELGANGER);
     }
 
     @Test
     void aForgottenVoteFromBeforeTheStartCountsAsSigned() {
         SigningGuard guard = new SigningGuard(VoteFixture.key(0), LastSigned.NOTHING, Slot.of(100), Slot.of(101), 1);
 
-        assertThat(guard.heardOwn(vote(0, checkpoint(99, 0), checkpoint(101, 1))))
+        assertThat(guard.onOwnVote(vote(0, checkpoint(99, 0), checkpoint(101, 1))))
                 .isEqualTo(Origin.FORGOTTEN);
 
         assertThat(guard.silence(from(98, 110))).contains(Silence.SIGNED_LATER);
         assertThat(guard.silence(from(99, 110))).isEmpty();
-        assertThat(guard.heardOwn(vote(0, checkpoint(99, 0), checkpoint(101, 1))))
+        assertThat(guard.onOwnVote(vote(0, checkpoint(99, 0), checkpoint(101, 1))))
                 .isEqualTo(Origin.KNOWN);
-        assertThat(guard.heardOwn(vote(0, checkpoint(99, 0), checkpoint(102, 1))))
-                .isEqualTo(Origin.TWIN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(99, 0), checkpoint(102, 1))))
+                .isEqualTo(Origin.DOPPELGANGER);
     }
 
     @Test
@@ -110,6 +113,6 @@ final class SigningGuardTest {
 
         assertThatThrownBy(() -> guard.signs(from(5, 9))).isInstanceOf(InvariantBroken.class);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> guard.heardOwn(vote(1, checkpoint(9, 0), checkpoint(10, 1))));
+                .isThrownBy(() -> guard.onOwnVote(vote(1, checkpoint(9, 0), checkpoint(10, 1))));
     }
 }

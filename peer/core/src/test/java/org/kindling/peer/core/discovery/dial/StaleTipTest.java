@@ -127,7 +127,7 @@ final class StaleTipTest {
         List<Session> before = fixture.sessions.settled();
         Action.Dial extra = dials(fixture.advanceTo(fixture.now + 1_000)).get(0);
         Session found = fixture.answer(extra, peersByEndpoint.get(extra.endpoint()));
-        found.heardTip(DiscoveryFixture.tip(1_000_000_000_000L));
+        found.onTip(DiscoveryFixture.tip(1_000_000_000_000L));
 
         fixture.tipStuckAt = 0;
         fixture.wake();

@@ -14,7 +14,7 @@ class PeerReachTest {
 
     @Test
     void linkCountsOnceAtEachEnd() {
-        peerReach.heard(DiscoveryFixture.peer(1).node(), new Message.Reach(8, 8), 0);
+        peerReach.received(DiscoveryFixture.peer(1).node(), new Message.Reach(8, 8), 0);
 
         assertThat(peerReach.contacts(new Message.Reach(4, 4), 100)).containsExactly(4, 8);
     }
@@ -26,16 +26,16 @@ class PeerReachTest {
 
     @Test
     void contactsAreBoundedByTheNumberOfOtherPeers() {
-        peerReach.heard(DiscoveryFixture.peer(1).node(), new Message.Reach(5, 60_000), 0);
+        peerReach.received(DiscoveryFixture.peer(1).node(), new Message.Reach(5, 60_000), 0);
 
         assertThat(peerReach.contacts(new Message.Reach(4, 4), 10)).containsExactly(9, 9);
     }
 
     @Test
     void onlyTheLatestReportOfEachPeerCountsUntilItExpires() {
-        peerReach.heard(DiscoveryFixture.peer(1).node(), new Message.Reach(2, 2), 0);
-        peerReach.heard(DiscoveryFixture.peer(1).node(), new Message.Reach(3, 3), 1);
-        peerReach.heard(DiscoveryFixture.peer(2).node(), new Message.Reach(5, 5), HOUR_MILLIS + 1);
+        peerReach.received(DiscoveryFixture.peer(1).node(), new Message.Reach(2, 2), 0);
+        peerReach.received(DiscoveryFixture.peer(1).node(), new Message.Reach(3, 3), 1);
+        peerReach.received(DiscoveryFixture.peer(2).node(), new Message.Reach(5, 5), HOUR_MILLIS + 1);
         assertThat(peerReach.contacts(new Message.Reach(1, 1), 100)).containsExactly(1, 3, 5);
 
         peerReach.dropExpired(HOUR_MILLIS + 2);
@@ -46,7 +46,7 @@ class PeerReachTest {
     @Test
     void sampleIsBounded() {
         for (int number = 1; number <= 1_000; number++) {
-            peerReach.heard(DiscoveryFixture.peer(number).node(), new Message.Reach(5, 5), 0);
+            peerReach.received(DiscoveryFixture.peer(number).node(), new Message.Reach(5, 5), 0);
         }
 
         List<Integer> contacts = peerReach.contacts(new Message.Reach(5, 5), 100);

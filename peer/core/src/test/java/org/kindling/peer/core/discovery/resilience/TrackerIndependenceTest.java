@@ -116,7 +116,7 @@ class TrackerIndependenceTest {
         for (int number = 1; number <= 60; number++) {
             fixture.discovery
                     .reachReport()
-                    .heard(DiscoveryFixture.peer(number).node(), new Message.Reach(3, 3), fixture.now);
+                    .received(DiscoveryFixture.peer(number).node(), new Message.Reach(3, 3), fixture.now);
         }
 
         PeerView.Independence verdict = fixture.discovery.reachReport().trackerIndependence(fixture.now);

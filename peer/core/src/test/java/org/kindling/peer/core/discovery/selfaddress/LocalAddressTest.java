@@ -145,11 +145,11 @@ class LocalAddressTest {
         wildcard.settled(outboundLink("11.1.0.1", ELSEWHERE));
         wildcard.settled(outboundLink("11.2.0.1", SEEN));
         wildcard.trackerSaw("http://a", "suspects", SEEN);
-        List<Endpoint> heard = wildcard.advertised();
+        List<Endpoint> received = wildcard.advertised();
 
         wildcard.trackerSilent("http://a");
 
-        assertThat(heard).isEqualTo(FOUND);
+        assertThat(received).isEqualTo(FOUND);
         assertThat(wildcard.advertised()).isEmpty();
     }
 

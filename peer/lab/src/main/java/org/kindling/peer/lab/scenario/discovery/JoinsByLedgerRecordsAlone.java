@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Payload;
  * that left and would soon dial it, and then the run would prove nothing about the ledger.
  */
 public final class JoinsByLedgerRecordsAlone extends Scenario {
-    private static final int ANCHORED = 3;
+    private static final int PUBLISHERS = 3;
     private static final int NAT_PEERS = 5;
     private static final int BLOCKS = 5;
     private static final Duration POLL = Duration.ofMillis(100);
@@ -38,13 +38,13 @@ public final class JoinsByLedgerRecordsAlone extends Scenario {
     @Override
     public void execute(ScenarioRun run) {
         run.bootstrap(3, 1);
-        List<LabPeer> anchored = List.copyOf(run.honest().subList(0, ANCHORED));
+        List<LabPeer> publishers = List.copyOf(run.honest().subList(0, PUBLISHERS));
         List<LabPeer> natPeers = joinFromBehindNat(run);
-        anchored.forEach(peer -> anchor(run, peer));
+        publishers.forEach(peer -> publish(run, peer));
         long height = run.height() + BLOCKS;
         boolean isOnDisk =
                 run.simulation().runUntil(() -> heightOfAll(natPeers) >= height, POLL, ScenarioRun.longestFor(BLOCKS));
-        run.expect(isOnDisk, "some peers behind NAT lack the blocks with the anchored records");
+        run.expect(isOnDisk, "some peers behind NAT lack the blocks with the published records");
 
         FirstLinks links = restartWithoutAddressBooks(run, natPeers);
         run.simulation().runUntil(() -> natPeers.stream().allMatch(links::isLinked), POLL, JOIN_MAX);
@@ -56,7 +56,7 @@ public final class JoinsByLedgerRecordsAlone extends Scenario {
                 seconds.max() <= SECONDS_MAX,
                 "the last peer joined after " + seconds.max() + " s, at most " + SECONDS_MAX);
         List<Endpoint> doors =
-                anchored.stream().map(peer -> peer.plan().endpoint()).toList();
+                publishers.stream().map(peer -> peer.plan().endpoint()).toList();
         List<String> otherSources = natPeers.stream()
                 .flatMap(peer -> links.otherSource(peer, doors).stream())
                 .toList();
@@ -101,13 +101,13 @@ public final class JoinsByLedgerRecordsAlone extends Scenario {
     }
 
     /** Pays for a transaction that puts the record of this peer into the ledger. */
-    private static void anchor(ScenarioRun run, LabPeer peer) {
+    private static void publish(ScenarioRun run, LabPeer peer) {
         PeerRecord record = peer.view().orElseThrow().self();
         boolean isPaid = run.simulation()
                 .runUntil(
                         () -> run.paymentLoad().submit(peer, new Payload.Inscription(AnchoredRecord.content(record))),
                         POLL,
                         JOIN_MAX);
-        run.expect(isPaid, peer + " could not anchor its record");
+        run.expect(isPaid, peer + " could not publish its record");
     }
 }

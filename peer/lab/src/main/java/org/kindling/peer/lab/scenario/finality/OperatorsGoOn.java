@@ -60,7 +60,7 @@ public final class OperatorsGoOn extends Scenario {
                 .sorted()
                 .toList();
         Recovery.Content content = new Recovery.Content(
-                run.participants().spec().id(), run.participants().spec().branch(), stuck.last(), absent);
+                run.participants().spec().id(), run.participants().spec().rulesId(), stuck.last(), absent);
         List<Recovery.Approval> approvals = run.participants().operators().stream()
                 .limit(2)
                 .map(content::sign)

@@ -59,7 +59,7 @@ final class Club {
                 open.name(),
                 open.genesisTimeMillis(),
                 open.addressPrefix(),
-                open.branch(),
+                open.rulesId(),
                 open.rules(),
                 open.blockReward(),
                 Amount.ZERO,

@@ -67,7 +67,7 @@ final class ClubSubmissions implements StepListener {
 
     private void submit(LabPeer machine, KeyPair sender, long nonce, Payload payload, Height expiry) {
         Transaction transaction = new TransactionBody(
-                        spec.id(), spec.branch(), sender.publicKey(), nonce, Amount.ZERO, expiry, payload)
+                        spec.id(), spec.rulesId(), sender.publicKey(), nonce, Amount.ZERO, expiry, payload)
                 .sign(sender);
         submitted.put(transaction.id(), transaction);
         simulation.submit(machine, transaction);

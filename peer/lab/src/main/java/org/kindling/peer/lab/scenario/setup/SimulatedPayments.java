@@ -107,7 +107,7 @@ public final class SimulatedPayments implements StepListener {
         }
         Transaction transaction = new TransactionBody(
                         network,
-                        spec.branch(),
+                        spec.rulesId(),
                         payer.key.publicKey(),
                         payer.acknowledged,
                         Amount.of(FEE_MAX),
@@ -122,7 +122,7 @@ public final class SimulatedPayments implements StepListener {
     private Transaction transfer(Payer payer, Payer payee) {
         return new TransactionBody(
                         network,
-                        spec.branch(),
+                        spec.rulesId(),
                         payer.key.publicKey(),
                         payer.acknowledged,
                         Amount.of(1 + random.nextLong(FEE_MAX)),

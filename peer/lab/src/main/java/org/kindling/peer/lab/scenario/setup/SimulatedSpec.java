@@ -40,7 +40,7 @@ public final class SimulatedSpec {
                 like.name(),
                 like.genesisTimeMillis(),
                 like.addressPrefix(),
-                like.branch(),
+                like.rulesId(),
                 consensusSetup.isByStake() ? new NetworkSpec.Rules.Stake() : like.rules(),
                 like.blockReward(),
                 like.feePerKibMin(),

@@ -58,7 +58,7 @@ public record SignerFile(String network, String node, String folder, Optional<La
     /**
      * Replaces the file, if its directory is writable.
      *
-     * @throws IOException also if the file is something else than a record
+     * @throws IOException also if the file is something else than a signing history
      */
     public void write(Path file) throws IOException {
         if (Files.isWritable(file.toAbsolutePath().getParent())) {

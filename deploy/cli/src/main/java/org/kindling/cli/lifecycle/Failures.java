@@ -97,7 +97,7 @@ public final class Failures {
             err.println(secrets.hideIn(trace.toString()));
         }
         if (isJson) {
-            err.println(failure.json().put("detail", sentence));
+            err.println(failure.json(sentence));
         }
         err.flush();
         return failure.exitCode().code();
@@ -186,7 +186,7 @@ public final class Failures {
             err.println("help: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         if (isJson) {
-            err.println(new CommandFailed(ExitCode.USAGE, sentence).json());
+            err.println(new CommandFailed(ExitCode.USAGE, sentence).json(sentence));
         }
         err.flush();
         return ExitCode.USAGE.code();

@@ -9,14 +9,18 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.json.Answer;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.client.PeerClient;
+import org.kindling.client.PeerDirectory;
+import org.kindling.client.http.RouteClient;
 import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
-import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.peer.shell.disk.store.PeerFolder;
@@ -34,8 +38,6 @@ import picocli.CommandLine.Spec;
  */
 public final class PeerOption {
     private static final String TOKEN_FILE = "api.token";
-    private static final int SERVER_ERROR = 500;
-    private static final int NOT_READY = 503;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -53,9 +55,84 @@ public final class PeerOption {
             description = "URL of the peer's API, if its data directory is on another machine.")
     private @Nullable String api;
 
-    /** Queries the peer, and converts errors to messages and exit codes. */
+    /** Runs requests that need no token, and converts their errors to messages and exit codes. */
+    public <T> T query(Query<T> query) {
+        return run(query, client());
+    }
+
+    /** As {@link #query(Query)}, with authorisation to make changes. */
+    public <T> T query(TokenOption token, Query<T> query) {
+        return run(query, client(token));
+    }
+
+    /** The answer of a route without parameters. */
+    public <A> A read(ApiRoute<Void, A> route) {
+        return query(client -> client.call(route.at()));
+    }
+
+    /** The answer of a route, with its JSON. */
+    public <A> Answer<A> answer(ApiRoute.Target<Void, A> target) {
+        return query(client -> client.answer(target));
+    }
+
+    /** A client for reading, whose errors the caller converts with {@link #failure}. Sends no request yet. */
+    public PeerClient client() {
+        Optional<Path> folder = folder();
+        if (folder.isEmpty()) {
+            return PeerClient.of(url());
+        }
+        PeerFolderProbe.rejectFile(folder.get());
+        return PeerClient.of(folder.get());
+    }
+
+    /**
+     * As {@link #client()}, with authorisation to make changes. A missing token is an error only at the first change.
+     *
+     * @param token takes precedence over the token in the data directory
+     */
+    public PeerClient client(TokenOption token) {
+        PeerClient reader = client();
+        Optional<String> given = token.token();
+        if (given.isEmpty() && folder().isPresent()) {
+            return reader;
+        }
+        return PeerClient.of(needsToken -> {
+            String url = reader.url();
+            if (needsToken && given.isEmpty()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "the peer at " + url
+                                + " accepts changes only with its token; name a file that contains it with --token-file FILE");
+            }
+            return new RouteClient.Location(url, needsToken ? given.get() : "");
+        });
+    }
+
+    private <T> T run(Query<T> query, PeerClient client) {
+        try {
+            return query.run(client);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /** The message and the exit code for an error of a client of this peer. */
+    public CommandFailed failure(IOException error) {
+        boolean isStopped =
+                error.getCause() instanceof ConnectException || error.getCause() instanceof NoSuchFileException;
+        return folder().filter(directory -> isStopped && isPeerFolder(directory))
+                .map(directory -> new CommandFailed(ExitCode.NOT_READY, notRunning(directory), error))
+                .orElseGet(() -> CommandFailed.ofRequest(error));
+    }
+
+    /** Requests to the API of a peer. */
+    public interface Query<T> {
+        T run(PeerClient client) throws IOException;
+    }
+
+    /** As {@link #query(Query)}, with the untyped client. */
     public <T> T ask(Question<T> question) {
-        return run(question, new ApiClient(url(), ""));
+        return untyped(question, new ApiClient(url(), ""));
     }
 
     /**
@@ -67,7 +144,7 @@ public final class PeerOption {
         Optional<Path> folder = folder();
         String url = url();
         if (token.token().isPresent()) {
-            return run(question, new ApiClient(url, token.token().get()));
+            return untyped(question, new ApiClient(url, token.token().get()));
         }
         Path directory = folder.orElseThrow(() -> new CommandFailed(
                 ExitCode.USAGE,
@@ -75,7 +152,7 @@ public final class PeerOption {
                         + " accepts changes only with its token; name a file that contains it with --token-file FILE"));
         String apiToken = read(directory, TOKEN_FILE).toLowerCase(Locale.ROOT);
         requireSamePeer(directory, url);
-        return run(question, new ApiClient(url, apiToken));
+        return untyped(question, new ApiClient(url, apiToken));
     }
 
     /** Rationale: after a crash another peer may listen on the same port, and must not receive the token. */
@@ -89,11 +166,11 @@ public final class PeerOption {
         }
     }
 
-    private <T> T run(Question<T> question, ApiClient client) {
+    private <T> T untyped(Question<T> question, ApiClient client) {
         try {
             return question.ask(client);
         } catch (ApiException e) {
-            throw new CommandFailed(code(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
+            throw new CommandFailed(CommandFailed.exitCode(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
         } catch (IOException e) {
             Optional<Path> stopped =
                     folder().filter(directory -> e.getCause() instanceof ConnectException && isPeerFolder(directory));
@@ -111,17 +188,10 @@ public final class PeerOption {
                 + (new StoredOptions(folder).exists() ? "" : " (with --validator, --mine and --tracker as before)");
     }
 
-    public static ExitCode code(int status) {
-        if (status == NOT_READY) {
-            return ExitCode.NOT_READY;
-        }
-        return status >= SERVER_ERROR ? ExitCode.FAILED : ExitCode.REFUSED;
-    }
-
     private String url() {
         Optional<Path> folder = folder();
         if (folder.isPresent()) {
-            return read(folder.get(), RunningPeer.API_FILE);
+            return read(folder.get(), PeerDirectory.URL_FILE);
         }
         if (api == null) {
             throw new CommandFailed(

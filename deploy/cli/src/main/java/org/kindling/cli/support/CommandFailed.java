@@ -1,9 +1,14 @@
 package org.kindling.cli.support;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.Answer;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.JsonInline;
+import org.kindling.client.http.ProblemException;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.Slug;
 
@@ -26,6 +31,21 @@ public final class CommandFailed extends RuntimeException {
         this.reason = Slug.of(exitCode);
     }
 
+    /** The failure of a request to a peer or a tracker. */
+    public static CommandFailed ofRequest(IOException error) {
+        return error instanceof ProblemException refused
+                ? new CommandFailed(
+                        exitCode(refused.status()), error.getMessage() + " (" + refused.fault() + ")", error)
+                : new CommandFailed(ExitCode.NOT_READY, String.valueOf(error.getMessage()), error);
+    }
+
+    public static ExitCode exitCode(int httpStatus) {
+        if (httpStatus == HttpURLConnection.HTTP_UNAVAILABLE) {
+            return ExitCode.NOT_READY;
+        }
+        return httpStatus >= HttpURLConnection.HTTP_INTERNAL_ERROR ? ExitCode.FAILED : ExitCode.REFUSED;
+    }
+
     /** Names the reason more exactly than the exit code does; a refusal by an API has one already. */
     public CommandFailed because(String exactReason) {
         this.reason = exactReason;
@@ -36,16 +56,32 @@ public final class CommandFailed extends RuntimeException {
         return exitCode;
     }
 
-    /** For programs: the exit code, the reason with its values, and the message. */
-    public ObjectNode json() {
-        ObjectNode shape = JsonNodeFactory.instance.objectNode().put("reason", reason);
+    /**
+     * For programs, on one line: the reason with its values, the exit code and the message.
+     *
+     * @param detail the message as it may be shown
+     */
+    public String json(String detail) {
+        String exact = reason;
+        Optional<Answer<?>> values = Optional.empty();
         for (@Nullable Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof ApiException refused) {
-                shape.put("reason", refused.reason());
-                refused.problem().properties().forEach(value -> shape.set(value.getKey(), value.getValue()));
-                shape.remove(ABOUT_RESPONSE);
+            if (cause instanceof ProblemException refused) {
+                exact = refused.code();
+                values = Optional.of(refused.answer().without(ABOUT_RESPONSE));
+            } else if (cause instanceof ApiException refused) {
+                exact = refused.reason();
+                try {
+                    values = Optional.of(Json.readAnswer(refused.problem().toString(), Any.class)
+                            .without(ABOUT_RESPONSE));
+                } catch (IOException e) {
+                    throw new IllegalStateException(e);
+                }
             }
         }
-        return shape.put("exitCode", exitCode.code()).put("detail", getMessage());
+        return Json.write(new Report(exact, values, exitCode.code(), detail));
     }
+
+    private record Any() {}
+
+    private record Report(String reason, @JsonInline Optional<Answer<?>> values, int exitCode, String detail) {}
 }

@@ -7,7 +7,6 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.PeerFolderProbe;
-import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -61,7 +60,7 @@ public final class TrackerAdminOption {
         try {
             return question.ask(client());
         } catch (ApiException e) {
-            throw new CommandFailed(PeerOption.code(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
+            throw new CommandFailed(CommandFailed.exitCode(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.NOT_READY, String.valueOf(e.getMessage()), e);
         }

@@ -2,7 +2,9 @@ package org.kindling.api.json;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.kindling.protocol.Check;
 
 /**
@@ -52,6 +54,13 @@ public final class Answer<T> {
             answers.add(part(part));
         }
         return List.copyOf(answers);
+    }
+
+    /** This answer, written without some fields of its JSON object. */
+    public Answer<T> without(List<String> names) {
+        Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) tree);
+        names.forEach(fields::remove);
+        return new Answer<>(value, fields, sources);
     }
 
     /** The same JSON as another type. */

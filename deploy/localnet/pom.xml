@@ -28,6 +28,14 @@
       <artifactId>kindling-lab</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.nayuki</groupId>
+      <artifactId>qrcodegen</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <!-- Annotations used by Vert.x; without them javac prints a warning for each. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-codegen-api</artifactId>

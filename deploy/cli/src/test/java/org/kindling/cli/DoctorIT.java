@@ -12,7 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
@@ -36,8 +37,7 @@ final class DoctorIT {
         Capsule capsule = new Capsule(
                 new NetworkId(Hash.sha256(new byte[] {1})),
                 List.of("http://tracker.invalid:7070"),
-                List.of(new Door(
-                        NodeId.of(NetworkFiles.devKey("any", 1).publicKey()), new Endpoint("peer.invalid", 7000))),
+                List.of(new Door(NodeId.of(DevKeys.key("any", 1).publicKey()), new Endpoint("peer.invalid", 7000))),
                 new VouchedBlock(Height.GENESIS, Hash.ZERO));
 
         CommandOutput output =
@@ -54,10 +54,10 @@ final class DoctorIT {
     @Test
     void everyPeerOfACapsuleFileIsTested(@TempDir Path folder) throws Exception {
         NetworkSpec spec =
-                NetworkFiles.spec(new NetworkFiles.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of()));
+                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of()));
         List<PeerRecord> records = new ArrayList<>();
         for (int i = 1; i <= 30; i++) {
-            KeyPair key = NetworkFiles.devKey("any", i);
+            KeyPair key = DevKeys.key("any", i);
             List<Endpoint> closed = List.of(new Endpoint("127.0.0.1", i));
             records.add(PeerRecord.of(key, spec.id(), 0, closed, 1));
         }

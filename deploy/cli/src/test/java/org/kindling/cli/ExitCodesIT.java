@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
@@ -73,8 +75,7 @@ final class ExitCodesIT {
     @Test
     void invalidArgumentsAreUsageErrors() throws Exception {
         NetworkFiles.write(folder.resolve("village"), network("village"));
-        String foreignAddress =
-                Address.of(NetworkFiles.devKey("any", 1).publicKey()).text("xx");
+        String foreignAddress = Address.of(DevKeys.key("any", 1).publicKey()).text("xx");
 
         expect(USAGE, List.of("peeer"), "peeer");
         expect(USAGE, List.of("peeer"), "peeer", "--help");
@@ -101,7 +102,7 @@ final class ExitCodesIT {
                 "me",
                 "--tracker",
                 "127.0.0.1:7070");
-        WalletFile.create(folder.resolve("mine.wallet"), NetworkFiles.devKey("any", 2));
+        WalletFile.create(folder.resolve("mine.wallet"), DevKeys.key("any", 2));
         String[] send = {"wallet", "send", "mine.wallet", "--notarise", "mine.wallet", "--data", "me"};
         expect(USAGE, List.of("--nonce", "-1"), with(send, "--nonce", "-1"));
         expect(USAGE, List.of("does not belong to a network yet", "--join"), "peer", "--data", "fresh");
@@ -135,7 +136,7 @@ final class ExitCodesIT {
                         List.of(),
                         new VouchedBlock(Height.GENESIS, Hash.ZERO))
                 .text();
-        WalletFile.create(folder.resolve("open.wallet"), NetworkFiles.devKey("any", 1));
+        WalletFile.create(folder.resolve("open.wallet"), DevKeys.key("any", 1));
         Files.setPosixFilePermissions(folder.resolve("open.wallet"), PosixFilePermissions.fromString("rw-r--r--"));
         Files.writeString(folder.resolve("torn.wallet"), "kindling-wallet-1 00", StandardCharsets.US_ASCII);
         Files.setPosixFilePermissions(folder.resolve("torn.wallet"), PosixFilePermissions.fromString("rw-------"));
@@ -337,8 +338,8 @@ final class ExitCodesIT {
     }
 
     private static NetworkSpec network(String name) {
-        return NetworkFiles.spec(
-                new NetworkFiles.Plan(name, "kd", 1_700_000_000_000L, 1_000, 20_000, 1_000, 50, List.of()));
+        return WorkNetwork.spec(
+                new WorkNetwork.Plan(name, "kd", 1_700_000_000_000L, 1_000, 20_000, 1_000, 50, List.of()));
     }
 
     /** Writes an empty file of the layout that node.key and others have, with the next format version. */

@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -63,7 +65,7 @@ final class HonestPeersFixture implements AutoCloseable {
             hosts.add(HOSTILE_BYTE + "." + i % honest + ".1." + (1 + i / honest));
         }
         addresses.add(hosts);
-        this.network = NetworkFiles.spec(new NetworkFiles.Plan(
+        this.network = WorkNetwork.spec(new WorkNetwork.Plan(
                 NAME,
                 "kd",
                 System.currentTimeMillis(),
@@ -71,7 +73,7 @@ final class HonestPeersFixture implements AutoCloseable {
                 60_000,
                 1_000,
                 50,
-                NetworkFiles.devAllocations(NAME, honest, 1_000_000_000L)));
+                DevKeys.allocations(NAME, honest, 1_000_000_000L)));
         NetworkFiles.write(folder.resolve("net"), network);
         this.namespaces = NetworkNamespaces.internet(addresses);
     }
@@ -167,8 +169,8 @@ final class HonestPeersFixture implements AutoCloseable {
 
     /** A payment from the account of an honest peer to that of the next. */
     Transaction payment(int peer, long nonce) {
-        KeyPair from = NetworkFiles.devKey(NAME, peer);
-        Address to = Address.of(NetworkFiles.devKey(NAME, (peer + 1) % honest).publicKey());
+        KeyPair from = DevKeys.key(NAME, peer);
+        Address to = Address.of(DevKeys.key(NAME, (peer + 1) % honest).publicKey());
         return new TransactionBody(
                         network.id(),
                         network.branch(),

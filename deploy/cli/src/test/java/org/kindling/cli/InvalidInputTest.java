@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.announce.TrackerUrl;
 
 /** Usage errors: reported in one line, before any peer is queried and any file is written. */
@@ -107,7 +109,7 @@ final class InvalidInputTest {
     void invalidTrackerAndSeedAreRejected() throws Exception {
         NetworkFiles.write(
                 folder,
-                NetworkFiles.spec(new NetworkFiles.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
+                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
         String peer = "peer --network " + folder + " --data " + folder.resolve("me");
 
         for (String tracker : List.of("http://127.0.0.1:99999", "http://t:0", "http://t:7070/foo?x", "http://me@t")) {
@@ -136,7 +138,7 @@ final class InvalidInputTest {
     @Test
     void invalidAddressPrefixCreatesNoWallet() throws Exception {
         Path made = folder.resolve("made");
-        WalletFile.create(made, NetworkFiles.devKey("any", 1));
+        WalletFile.create(made, DevKeys.key("any", 1));
 
         for (String prefix : List.of("KD!!", "", "A B")) {
             CommandOutput created =

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -93,9 +95,9 @@ final class KillIT {
 
     private NetworkSpec found() {
         for (int i = 0; i < PAYERS; i++) {
-            payers[i] = NetworkFiles.devKey("net", i);
+            payers[i] = DevKeys.key("net", i);
         }
-        NetworkSpec network = NetworkFiles.spec(new NetworkFiles.Plan(
+        NetworkSpec network = WorkNetwork.spec(new WorkNetwork.Plan(
                 "net",
                 "kd",
                 System.currentTimeMillis(),
@@ -103,7 +105,7 @@ final class KillIT {
                 6_000,
                 1_000,
                 50,
-                NetworkFiles.devAllocations("net", PAYERS, 1_000_000_000L)));
+                DevKeys.allocations("net", PAYERS, 1_000_000_000L)));
         NetworkFiles.write(folder.resolve("net"), network);
         return network;
     }

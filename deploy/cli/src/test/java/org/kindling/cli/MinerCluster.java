@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -21,11 +23,11 @@ import org.kindling.protocol.ledger.TransactionBody;
 
 /** A tracker and mining peers, each in its own process. One account owns all units at the start. */
 public final class MinerCluster implements AutoCloseable {
-    private static final KeyPair RICH = NetworkFiles.devKey("hamlet", 0);
-    private static final KeyPair POOR = NetworkFiles.devKey("hamlet", 1);
+    private static final KeyPair RICH = DevKeys.key("hamlet", 0);
+    private static final KeyPair POOR = DevKeys.key("hamlet", 1);
 
     private final Path folder;
-    private final NetworkSpec network = NetworkFiles.spec(new NetworkFiles.Plan(
+    private final NetworkSpec network = WorkNetwork.spec(new WorkNetwork.Plan(
             "hamlet",
             "kd",
             System.currentTimeMillis(),
@@ -33,7 +35,7 @@ public final class MinerCluster implements AutoCloseable {
             60_000,
             1_000,
             50,
-            NetworkFiles.devAllocations("hamlet", 1, 1_000_000_000L)));
+            DevKeys.allocations("hamlet", 1, 1_000_000_000L)));
     private final List<Kindling> running = new ArrayList<>();
     private String tracker = "";
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.spec.DevKeys;
 
 /** Messages about payments that are delayed, dropped or impossible. */
 final class PaymentIT {
@@ -33,7 +33,7 @@ final class PaymentIT {
 
     @BeforeEach
     void createWalletAndToken() throws Exception {
-        WalletFile.create(folder.resolve("purse"), NetworkFiles.devKey("any", 1));
+        WalletFile.create(folder.resolve("purse"), DevKeys.key("any", 1));
         Files.writeString(folder.resolve("token"), "secret", StandardCharsets.US_ASCII);
     }
 

@@ -27,6 +27,8 @@ import org.kindling.cli.tracker.ClusterOption;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.files.TextFile;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -76,10 +78,10 @@ final class SavedFilesTest {
     @BeforeEach
     void createNetwork() {
         wallet = folder.resolve("w");
-        WalletFile.create(wallet, NetworkFiles.devKey("any", 1));
+        WalletFile.create(wallet, DevKeys.key("any", 1));
         NetworkFiles.write(
                 folder,
-                NetworkFiles.spec(new NetworkFiles.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
+                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
     }
 
     @ParameterizedTest
@@ -161,12 +163,12 @@ final class SavedFilesTest {
     @ParameterizedTest
     @EnumSource
     void statementOfOperators(Saved saved) throws Exception {
-        KeyPair operator = NetworkFiles.devKey("any", 1);
+        KeyPair operator = DevKeys.key("any", 1);
         Recovery.Content content = new Recovery.Content(
                 new NetworkId(Hash.sha256(new byte[1])),
                 0,
                 new Checkpoint(Slot.of(8), Hash.sha256(new byte[2])),
-                List.of(NetworkFiles.devKey("any", 2).publicKey()));
+                List.of(DevKeys.key("any", 2).publicKey()));
         RecoveryStatement signed = new RecoveryStatement(content, List.of()).signedBy(operator);
         Path statement = folder.resolve("lost.json");
         signed.write(statement);

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.network.StakeNetwork;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.tracker.Patience;
 
 /** Staking, unstaking and withdrawing units through a peer that is the only validator. */

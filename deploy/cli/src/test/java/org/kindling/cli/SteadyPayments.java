@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -53,7 +54,7 @@ final class SteadyPayments implements AutoCloseable {
 
         Payer(int number) {
             this.number = number;
-            this.key = NetworkFiles.devKey(network.name(), number - 1);
+            this.key = DevKeys.key(network.name(), number - 1);
         }
 
         @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.network.StakeNetwork;
+import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.tracker.Patience;
 
 /** Validators as processes that are killed with {@code kill -9} and restarted. */

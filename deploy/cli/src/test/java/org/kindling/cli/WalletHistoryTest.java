@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.ledger.Address;
 
 /** Output of {@code kindling wallet history} for fixed responses of a peer. */
 final class WalletHistoryTest {
     private static final String ALICE =
-            Address.of(NetworkFiles.devKey("any", 1).publicKey()).text("kd");
+            Address.of(DevKeys.key("any", 1).publicKey()).text("kd");
     private static final String NETWORK = "{\"addressPrefix\":\"kd\"}";
     private static final String HISTORY = "/v1/accounts/" + ALICE + "/history";
     private static final String LINES = "{\"lines\":["

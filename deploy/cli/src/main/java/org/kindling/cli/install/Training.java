@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.kindling.cli.network.StakeNetwork;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.process.GarbageCollector;
 import org.kindling.localnet.process.Leftovers;
+import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.protocol.crypto.KeyPair;
 
 /**

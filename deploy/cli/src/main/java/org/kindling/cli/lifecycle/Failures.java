@@ -17,6 +17,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.WalletException;
 import org.kindling.files.FileFailure;
 import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.spec.InvalidSpec;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -123,6 +124,9 @@ public final class Failures {
                     "an argument or setting is not a file name on this system (" + invalid.getReason()
                             + "); correct it",
                     invalid));
+        }
+        if (thrown instanceof InvalidSpec) {
+            return Optional.of(new CommandFailed(ExitCode.USAGE, String.valueOf(thrown.getMessage()), thrown));
         }
         Optional<String> reason = Optional.empty();
         if (thrown instanceof StartFailed) {

@@ -2,6 +2,8 @@ package org.kindling.cli.localnet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -11,14 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.compare.Calibration;
-import org.kindling.cli.compare.Figure;
-import org.kindling.cli.compare.PlanFile;
-import org.kindling.cli.compare.PngDrawing;
-import org.kindling.cli.compare.ProcessNetwork;
-import org.kindling.cli.compare.RealRun;
-import org.kindling.cli.compare.ReportFiles;
-import org.kindling.cli.compare.Summary;
 import org.kindling.cli.lab.SeedRange;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.OverwriteOption;
@@ -26,6 +20,16 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
+import org.kindling.localnet.compare.Calibration;
+import org.kindling.localnet.compare.Figure;
+import org.kindling.localnet.compare.PlanFile;
+import org.kindling.localnet.compare.PngDrawing;
+import org.kindling.localnet.compare.ProcessNetwork;
+import org.kindling.localnet.compare.RealRun;
+import org.kindling.localnet.compare.ReportFiles;
+import org.kindling.localnet.compare.Summary;
 import org.kindling.localnet.process.Folders;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
@@ -129,13 +133,13 @@ public final class CompareCommand implements Runnable {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 4 to " + most);
         }
         SeedRange range = SeedRange.parse(seeds);
-        FailurePlan failures = PlanFile.read(plan);
+        FailurePlan failures = readPlan();
         PlanFile.warnings(failures, peers).forEach(printer::message);
         if (isCalibrating) {
             calibrate(failures, range);
             return;
         }
-        ReportFiles.requireWritable(out, overwrite);
+        requireWritable();
         PngDrawing.prepare();
         AtomicBoolean isStopped = new AtomicBoolean();
         ShutdownSignal.prepare(() -> isStopped.set(true));
@@ -151,8 +155,48 @@ public final class CompareCommand implements Runnable {
         String command = "kindling compare " + ShellWord.of(plan) + " --peers " + peers + " --seeds " + range;
         String setup =
                 peers + " members, " + Summary.counted(summary.seeds(), "seed") + " (" + range + "), " + version();
-        List<Path> files = new ReportFiles(summary, setup, Printable.line(command)).write(out, overwrite);
+        List<Path> files = write(new ReportFiles(summary, setup, Printable.line(command)));
         print(failures, summary, files);
+    }
+
+    private FailurePlan readPlan() {
+        try {
+            return PlanFile.read(plan);
+        } catch (PlanFile.Invalid e) {
+            throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        } catch (UncheckedIOException e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Creates the directory. Rationale: a comparison takes minutes, and must not fail at its end. */
+    private void requireWritable() {
+        ReportFiles.NAMES.stream().map(out::resolve).forEach(overwrite::requireWritable);
+        try {
+            Draft.in(out).close();
+        } catch (IOException e) {
+            throw notWritable(e);
+        }
+    }
+
+    private List<Path> write(ReportFiles report) {
+        try (Draft draft = Draft.in(out)) {
+            List<String> written = report.write(draft.folder());
+            overwrite.publish(draft);
+            for (String name : ReportFiles.NAMES) {
+                if (!written.contains(name)) {
+                    overwrite.deleteOutdated(out.resolve(name));
+                }
+            }
+            return written.stream().map(out::resolve).toList();
+        } catch (IOException e) {
+            throw notWritable(e);
+        }
+    }
+
+    private CommandFailed notWritable(IOException cause) {
+        return new CommandFailed(
+                ExitCode.FAILED, "the report cannot be written to '" + out + "': " + FileFailure.reason(cause), cause);
     }
 
     private void calibrate(FailurePlan failures, SeedRange range) {

@@ -9,23 +9,24 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.kindling.cli.demo.DemoOutput;
-import org.kindling.cli.demo.DemoResult;
-import org.kindling.cli.demo.Demonstration;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.ConsensusOption;
-import org.kindling.cli.network.StakeNetwork;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.demo.DemoOutput;
+import org.kindling.localnet.demo.DemoResult;
+import org.kindling.localnet.demo.Demonstration;
 import org.kindling.localnet.process.Folders;
 import org.kindling.localnet.process.MachineShare;
 import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -180,7 +181,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private NetworkSpec onWork() {
         double hashRate = peers * limits().mining().hashesPerSecond();
-        return NetworkFiles.spec(new NetworkFiles.Plan(
+        return WorkNetwork.spec(new WorkNetwork.Plan(
                 NAME,
                 WalletCommand.PREFIX,
                 System.currentTimeMillis(),
@@ -188,13 +189,13 @@ public final class DemoCommand implements Callable<Integer> {
                 INTERVAL_MILLIS * HALF_LIFE_BLOCKS,
                 hashRate,
                 REWARD,
-                NetworkFiles.devAllocations(NAME, ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
+                DevKeys.allocations(NAME, ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
     }
 
     private static List<KeyPair> accounts() {
         List<KeyPair> accounts = new ArrayList<>();
         for (int i = 0; i < ACCOUNTS; i++) {
-            accounts.add(NetworkFiles.devKey(NAME, i));
+            accounts.add(DevKeys.key(NAME, i));
         }
         return accounts;
     }

@@ -18,7 +18,6 @@ import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.localnet.UpNetwork.Member;
 import org.kindling.cli.network.ConsensusOption;
-import org.kindling.cli.network.StakeNetwork;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -36,6 +35,9 @@ import org.kindling.localnet.process.PeerWaves;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -233,7 +235,7 @@ public final class UpCommand implements Runnable {
         NewFile.writeAll(data, NetworkFiles.SPEC_FILE, folder -> {
             NetworkFiles.write(folder, consensus.isStake() ? onStake(cut, folder) : onWork(cut));
             for (int i = 0; i < DEV_ACCOUNTS; i++) {
-                WalletFile.create(folder.resolve("dev-" + (i + 1) + ".wallet"), NetworkFiles.devKey(cut, i));
+                WalletFile.create(folder.resolve("dev-" + (i + 1) + ".wallet"), DevKeys.key(cut, i));
             }
         });
         return NetworkFiles.read(data);
@@ -257,7 +259,7 @@ public final class UpCommand implements Runnable {
     }
 
     private NetworkSpec onWork(String name) {
-        return NetworkFiles.spec(new NetworkFiles.Plan(
+        return WorkNetwork.spec(new WorkNetwork.Plan(
                 name,
                 WalletCommand.PREFIX,
                 System.currentTimeMillis(),
@@ -265,7 +267,7 @@ public final class UpCommand implements Runnable {
                 INTERVAL_MILLIS * 20,
                 peers * 1000.0,
                 REWARD,
-                NetworkFiles.devAllocations(name, DEV_ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
+                DevKeys.allocations(name, DEV_ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
     }
 
     private void announce(NetworkSpec network, Optional<String> tracker, Optional<String> page, List<Member> members) {

@@ -1,5 +1,8 @@
 package org.kindling.cli.network;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -16,6 +19,9 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Address;
@@ -134,8 +140,7 @@ final class NetworkCreateCommand implements Runnable {
                 StakeNetwork.freshKeys(stake.validators(consensus)),
                 stake.validators(consensus) == 0 ? List.of() : operators.freshKeys(stake),
                 profile.keys(founder));
-        List<NetworkSpec.Allocation> allocations =
-                new ArrayList<>(NetworkFiles.devAllocations(name, devAccounts, DEV_UNITS));
+        List<NetworkSpec.Allocation> allocations = new ArrayList<>(DevKeys.allocations(name, devAccounts, DEV_UNITS));
         allocations.add(allocation(keys.founder(), FOUNDER_UNITS));
         keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
         NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
@@ -160,13 +165,13 @@ final class NetworkCreateCommand implements Runnable {
     }
 
     private NetworkSpec onWork(Keys keys, List<NetworkSpec.Allocation> allocations) {
-        NetworkFiles.Plan plan = work.plan(name, prefix, reward, allocations);
+        WorkNetwork.Plan plan = work.plan(name, prefix, reward, allocations);
         if (keys.validators().isEmpty()) {
-            return NetworkFiles.spec(plan);
+            return WorkNetwork.spec(plan);
         }
         StakeNetwork.Terms terms = stake.termsWithWork(plan.intervalMillis());
         Voting.Operators operatorTerms = operators.terms(keys.operators());
-        return NetworkFiles.spec(plan, () -> StakeNetwork.voting(terms, keys.validators(), operatorTerms));
+        return WorkNetwork.spec(plan, () -> StakeNetwork.voting(terms, keys.validators(), operatorTerms));
     }
 
     private static NetworkSpec.Allocation allocation(KeyPair owner, long units) {
@@ -296,7 +301,7 @@ final class NetworkCreateCommand implements Runnable {
                                 OPERATOR_UNITS))
                         .toList(),
                 IntStream.range(0, devAccounts)
-                        .mapToObj(i -> text(NetworkFiles.devKey(network.name(), i)))
+                        .mapToObj(i -> text(DevKeys.key(network.name(), i)))
                         .toList(),
                 invitation,
                 invitation.map(text -> InviteOption.lastBlock(network)));

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Voting;
 import picocli.CommandLine.ITypeConverter;

@@ -9,6 +9,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.bench.ledger.StallBench;
+import org.kindling.bench.ledger.StartupBench;
+import org.kindling.bench.ledger.StorageBench;
+import org.kindling.bench.network.MemoryBench;
+import org.kindling.bench.network.PropagationBench;
 
 /** Every benchmark of peers runs to its end and prints figures; how good they are depends on the machine. */
 @Tag("processes")

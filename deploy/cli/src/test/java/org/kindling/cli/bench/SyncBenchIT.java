@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.bench.ledger.SyncBench;
 
 /** The sync benchmark with a short chain. */
 class SyncBenchIT {

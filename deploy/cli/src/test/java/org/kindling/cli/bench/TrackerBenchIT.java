@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.bench.tracker.TrackerBench;
+import org.kindling.bench.tracker.TrackerSubject;
 
 /** The tracker benchmark with short loads. */
 @Tag("processes")

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.kindling.bench.ServerUse;
 
 /**
  * Start time and memory of a tracker started by the launcher, as docs/benchmarks.md states them. Needs an otherwise

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.member.KnownInvitation.State;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.membership.MemberRole;
@@ -141,13 +141,13 @@ final class MemberNamesTest {
     }
 
     private PublicKey member(String name, String role) {
-        PublicKey key = NetworkFiles.devKey("names", keys++).publicKey();
+        PublicKey key = DevKeys.key("names", keys++).publicKey();
         members.addObject().put("key", key.hex()).put("role", role).put("name", name);
         return key;
     }
 
     private KnownInvitation invitation(String name, int uses, long lastHeight) {
-        PublicKey key = NetworkFiles.devKey("names", keys++).publicKey();
+        PublicKey key = DevKeys.key("names", keys++).publicKey();
         recorded.add(new KnownInvitation(key, MemberRole.MEMBER, uses, lastHeight, name, List.of(admin)));
         return recorded.get(recorded.size() - 1);
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -32,7 +33,7 @@ import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.ledger.Voting;
 
 final class NetworkVerifyCommandTest {
-    private static final KeyPair FOUNDER = NetworkFiles.devKey("verify", 1);
+    private static final KeyPair FOUNDER = DevKeys.key("verify", 1);
     private static final NetworkSpec SPEC = new NetworkSpec(
             "verify",
             0,
@@ -111,7 +112,7 @@ final class NetworkVerifyCommandTest {
 
     @Test
     void certificateOfAnotherValidatorIsRejected() throws IOException {
-        CommandOutput output = verify(proof(NetworkFiles.devKey("verify", 2)));
+        CommandOutput output = verify(proof(DevKeys.key("verify", 2)));
 
         assertThat(output.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED.code());
         assertThat(output.out()).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -33,7 +33,7 @@ final class StuckNetworkTest {
     private Path folder;
 
     private static KeyPair key(int number) {
-        return NetworkFiles.devKey("stuck", number);
+        return DevKeys.key("stuck", number);
     }
 
     private static PublicKey validator(int number) {

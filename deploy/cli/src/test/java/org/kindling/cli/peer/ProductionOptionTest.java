@@ -13,6 +13,7 @@ import org.kindling.cli.CommandOutput;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Amount;
@@ -21,7 +22,7 @@ import picocli.CommandLine;
 
 /** Options for making blocks, and the messages about those that the network does not support. */
 final class ProductionOptionTest {
-    private static final PublicKey KEY = NetworkFiles.devKey("any", 1).publicKey();
+    private static final PublicKey KEY = DevKeys.key("any", 1).publicKey();
 
     @TempDir
     private Path folder;

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.boundary.Limits;
 
 /** Offline signing for a network of 100 days, which may have been off for any part of them. */
@@ -27,11 +29,10 @@ final class SignedFileTest {
     @BeforeEach
     void createNetwork() {
         long genesis = System.currentTimeMillis() - AGE.toMillis();
-        WalletFile.create(folder.resolve("w"), NetworkFiles.devKey("any", 1));
+        WalletFile.create(folder.resolve("w"), DevKeys.key("any", 1));
         NetworkFiles.write(
                 folder,
-                NetworkFiles.spec(
-                        new NetworkFiles.Plan("village", "kd", genesis, 1_000, 20_000, 1_000, 50, List.of())));
+                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", genesis, 1_000, 20_000, 1_000, 50, List.of())));
     }
 
     @Test
@@ -78,7 +79,7 @@ final class SignedFileTest {
     }
 
     private CommandOutput sign(String... options) {
-        String to = WalletCommand.address(NetworkFiles.devKey("any", 2).publicKey(), "kd") + "=5";
+        String to = WalletCommand.address(DevKeys.key("any", 2).publicKey(), "kd") + "=5";
         List<String> line = new ArrayList<>(
                 List.of("wallet", "sign", folder.resolve("w").toString(), "--network", folder.toString(), "--to", to));
         line.addAll(List.of(options));

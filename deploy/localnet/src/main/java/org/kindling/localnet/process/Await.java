@@ -1,16 +1,39 @@
 package org.kindling.localnet.process;
 
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.kindling.files.FileFailure;
 
-/** Blocks until a Vert.x future completes. */
+/** Blocks until a Vert.x future completes, or a condition holds. */
 public final class Await {
     private static final long TIMEOUT_SECONDS = 120;
 
+    private static final long POLL_MILLIS = 100;
+
     private Await() {}
+
+    /**
+     * Polls until the condition holds.
+     *
+     * @param what the condition, for the message
+     * @throws StartFailed after the timeout
+     */
+    public static void until(String what, Duration timeout, BooleanSupplier condition) {
+        long start = System.nanoTime();
+        Stopper interruption = new Stopper();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                throw new StartFailed("timed out after " + timeout.toSeconds() + " s waiting for " + what);
+            }
+            if (interruption.pause(POLL_MILLIS)) {
+                throw new StartFailed("interrupted while waiting for " + what);
+            }
+        }
+    }
 
     /**
      * Returns the result of the future.

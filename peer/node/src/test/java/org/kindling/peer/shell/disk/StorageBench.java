@@ -30,7 +30,7 @@ import org.kindling.protocol.ledger.Height;
 
 /** Prints disk throughput; run with {@code -Pbench -Dtest=StorageBench}. */
 @Tag("bench")
-final class StorageBench {
+public final class StorageBench {
     private static final int FRAMES = 100_000;
 
     @TempDir

@@ -1,0 +1,129 @@
+package org.kindling.bench.ledger;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.kindling.bench.Jvm;
+import org.kindling.files.TextFile;
+import org.kindling.localnet.process.PeerProcess;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.spec.NetworkDirectory;
+import org.kindling.peer.lab.scenario.measure.Distribution;
+import org.kindling.peer.shell.api.ApiClient;
+
+/**
+ * Measures how long a peer with a long ledger takes to start: after a clean stop and after {@code kill -9}. It is ready
+ * when its API answers and its index has all blocks. The limit is the start of a JVM that does nothing.
+ */
+public final class StartupBench {
+    private static final String MAIN_CLASS = "org.kindling.cli.Main";
+    private static final long POLL_MILLIS = 10;
+
+    private final int transactions;
+    private final int starts;
+    private final Path folder;
+    private final Consumer<String> progress;
+    private final Stopper stopper = new Stopper();
+
+    /**
+     * @param starts number of starts of each kind
+     * @param folder directory for the data of the peer; not deleted
+     */
+    public StartupBench(int transactions, int starts, Path folder, Consumer<String> progress) {
+        this.transactions = transactions;
+        this.starts = starts;
+        this.folder = folder;
+        this.progress = progress;
+    }
+
+    public ObjectNode run() throws IOException {
+        SignedChain chain = new SignedChain(transactions, System.currentTimeMillis());
+        progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
+        chain.writeTo(data(), line -> progress.accept(line));
+        NetworkDirectory.writeSpecIfAbsent(folder, chain.spec());
+        progress.accept("first start, which also builds the index");
+        List<Double> first = new ArrayList<>();
+        PeerProcess running = start(chain.blocks(), first);
+        List<Double> clean = new ArrayList<>();
+        List<Double> killed = new ArrayList<>();
+        for (int i = 0; i < starts; i++) {
+            running.close();
+            running = start(chain.blocks(), clean);
+            running.process().destroyForcibly().onExit().join();
+            running = start(chain.blocks(), killed);
+        }
+        running.close();
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("transactions", transactions)
+                .put("emptyJvmSeconds", median(emptyJvm()))
+                .put("firstStartSeconds", median(first))
+                .put("afterCleanStopSeconds", median(clean))
+                .put("afterKillSeconds", median(killed));
+    }
+
+    private Path data() {
+        return folder.resolve("peer");
+    }
+
+    /** Starts the peer, and adds the seconds until it is ready. */
+    private PeerProcess start(long height, List<Double> seconds) throws IOException {
+        Path url = data().resolve(RunningPeer.API_FILE);
+        Files.deleteIfExists(url);
+        long startNanos = System.nanoTime();
+        PeerProcess peer = PeerProcess.start(
+                MAIN_CLASS, data(), List.of("peer", "--data", data().toString(), "--network", folder.toString()));
+        while (!Files.exists(url) || !isReady(url, height)) {
+            if (!peer.process().isAlive()) {
+                throw new StartFailed("the peer ended before it was ready; its log is " + data().resolve("peer.log"));
+            }
+            stopper.pause(POLL_MILLIS);
+        }
+        seconds.add((System.nanoTime() - startNanos) / 1e9);
+        return peer;
+    }
+
+    private static boolean isReady(Path url, long height) {
+        try {
+            return new ApiClient(TextFile.value(url), "")
+                            .read("/v1/status")
+                            .path("index")
+                            .path("height")
+                            .asLong()
+                    >= height;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private List<Double> emptyJvm() {
+        List<Double> seconds = new ArrayList<>();
+        for (int i = 0; i < starts; i++) {
+            long startNanos = System.nanoTime();
+            try {
+                Jvm.empty()
+                        .redirectInput(ProcessBuilder.Redirect.from(
+                                folder.resolve(NetworkDirectory.SPEC_FILE).toFile()))
+                        .start()
+                        .onExit()
+                        .join();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            seconds.add((System.nanoTime() - startNanos) / 1e9);
+        }
+        return seconds;
+    }
+
+    private static double median(List<Double> seconds) {
+        return Math.round(new Distribution(seconds).median() * 100) / 100.0;
+    }
+}

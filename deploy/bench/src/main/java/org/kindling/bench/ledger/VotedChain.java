@@ -1,0 +1,161 @@
+package org.kindling.bench.ledger;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.step.Action;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.boundary.storage.FrozenPage;
+import org.kindling.peer.boundary.storage.LastFinal;
+import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.body.BlockOutcome;
+import org.kindling.peer.core.chain.body.Unverified;
+import org.kindling.peer.core.consensus.Templates.Template;
+import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.consensus.stake.ProposerOrder;
+import org.kindling.peer.core.mempool.BlockTemplates;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.shell.disk.store.Store;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Seal;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Vote;
+import org.kindling.protocol.ledger.Voting;
+
+/**
+ * Builds a valid chain of empty blocks by two validators, one block a slot, with the ledger and the files of a running
+ * peer but without waiting for the slots.
+ */
+final class VotedChain {
+    private static final long SLOT_MILLIS = 1_000;
+
+    /** Blocks that are written with one sync. */
+    private static final int BATCH = 128;
+
+    private static final List<KeyPair> VALIDATORS = Stream.of("one", "other")
+            .map(name -> KeyPair.fromSeed(
+                    Hash.sha256(name.getBytes(StandardCharsets.UTF_8)).bytes()))
+            .sorted(Comparator.comparing(KeyPair::publicKey))
+            .toList();
+
+    private final NetworkSpec spec;
+    private final Store store;
+    private final Chain chain;
+    private final BlockTemplates templates;
+    private final Outbox outbox = new Outbox();
+    private final List<Block> unwritten = new ArrayList<>();
+    private List<Vote> votes = List.of();
+
+    /** @param store empty */
+    VotedChain(NetworkSpec spec, Store store) throws IOException {
+        this.spec = spec;
+        this.store = store;
+        this.chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());
+        Mempool empty = new Mempool(spec, Limits.standard().mempool());
+        this.templates = new BlockTemplates(spec, chain, empty, () -> Block.BYTES_MAX, () -> votes, List::of);
+    }
+
+    /** A network that began this many slots before this time. */
+    static NetworkSpec spec(long slots, long nowMillis) {
+        List<Voting.Founder> founders = VALIDATORS.stream()
+                .map(key -> new Voting.Founder(key.publicKey(), Amount.of(1_000)))
+                .toList();
+        return new NetworkSpec(
+                "bench",
+                nowMillis - (slots + 1) * SLOT_MILLIS,
+                "bench",
+                1,
+                new NetworkSpec.Rules.Stake(),
+                Amount.of(50),
+                Amount.of(1),
+                List.of(),
+                new Voting(SLOT_MILLIS, 1, Voting.Stall.WAIT, Voting.Staking.SIMPLE, founders));
+    }
+
+    /**
+     * Adds and writes blocks.
+     *
+     * @param isStalled only one validator votes, so that nothing becomes final
+     */
+    void grow(int blocks, boolean isStalled) throws IOException {
+        for (int made = 1; made <= blocks; made++) {
+            Slot slot = Slot.of(chain.height().value() + 1);
+            add(next(slot));
+            Vote.Content content = new Vote.Content(
+                    spec.id(),
+                    spec.branch(),
+                    chain.votesInBlocks().justified(),
+                    chain.checkpoints().at(slot));
+            votes = VALIDATORS.stream()
+                    .limit(isStalled ? 1 : VALIDATORS.size())
+                    .map(content::sign)
+                    .toList();
+            if (unwritten.size() == BATCH || made == blocks) {
+                write();
+            }
+        }
+    }
+
+    /** Slots between the head and the last final checkpoint. */
+    long slotsNotFinal() {
+        return chain.height().value() - chain.votesInBlocks().finalised().slot().value();
+    }
+
+    private Block next(Slot slot) {
+        BranchFinality before = chain.votesInBlocks();
+        PublicKey proposer = ProposerOrder.draw(
+                        before.proposers(), before.finalised().block(), slot, 1)
+                .get(0);
+        KeyPair key = VALIDATORS.get(VALIDATORS.get(0).publicKey().equals(proposer) ? 0 : 1);
+        Template template = templates.next(Address.of(proposer), spec.beginOf(slot));
+        Seal seal = new Seal.Signed(proposer, key.sign(BlockHeader.proposal(template.fields())));
+        return new Block(new BlockHeader(template.fields().with(seal)), template.transactions(), template.votes());
+    }
+
+    private void add(Block block) {
+        chain.offerHeader(block.header(), block.header().timeMillis());
+        chain.offerBody(block, new Unverified(List.of(), List.of()), outbox);
+        for (List<Action> actions = outbox.drain(); !actions.isEmpty(); actions = outbox.drain()) {
+            for (Action action : actions) {
+                if (action instanceof Action.Compute compute) {
+                    chain.computed((BlockOutcome) compute.computation().run(SignatureRule.best()), outbox);
+                }
+            }
+        }
+        Check.invariant(chain.headHeader().equals(block.header()), "the generated %s is invalid", block);
+        BranchFinality after = chain.votesInBlocks();
+        chain.startForkChoiceAt(after.justified(), after.justified().slot());
+        unwritten.add(block);
+    }
+
+    private void write() throws IOException {
+        List<StoredEntry> entries = new ArrayList<>();
+        unwritten.forEach(block -> entries.add(new StoredEntry.CheckedBlock(block)));
+        entries.add(new StoredEntry.FinalCheckpoint(
+                new LastFinal(chain.votesInBlocks().finalised(), Optional.empty())));
+        chain.snapshotDue().ifPresent(snapshot -> entries.add(new StoredEntry.StateSnapshot(snapshot)));
+        store.persist(entries);
+        unwritten.forEach(block -> chain.persisted(block.id()));
+        unwritten.clear();
+        Optional<FrozenPage> page = chain.freezer().next();
+        if (page.isPresent()) {
+            store.persist(List.of(new StoredEntry.OldBlocks(page.get())));
+            chain.freezer().written(page.get());
+        }
+    }
+}

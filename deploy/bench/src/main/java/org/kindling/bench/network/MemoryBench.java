@@ -1,0 +1,107 @@
+package org.kindling.bench.network;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.kindling.bench.Jvm;
+import org.kindling.bench.ServerUse;
+import org.kindling.localnet.compare.ProcessNetwork;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+
+/**
+ * Measures the resident memory of a peer process, idle and while it receives as many payments as it accepts. The limit
+ * is the memory of a JVM that does nothing.
+ */
+public final class MemoryBench {
+    private static final long SLOT_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 500;
+    private static final int ACCOUNTS = 200;
+    private static final long MIB = 1 << 20;
+
+    private final Plan plan;
+    private final Path folder;
+    private final Consumer<String> progress;
+    private final Stopper stopper = new Stopper();
+
+    /**
+     * @param idle time after the start until the idle memory is read
+     * @param transactions payments of the load
+     */
+    public record Plan(int peers, Duration idle, int transactions) {}
+
+    /** @param folder directory for the data of all peers; not deleted */
+    public MemoryBench(Plan plan, Path folder, Consumer<String> progress) {
+        this.plan = plan;
+        this.folder = folder;
+        this.progress = new DistinctMessages(progress);
+    }
+
+    public ObjectNode run() {
+        try (ProcessNetwork network = new ProcessNetwork(folder, plan.peers(), SLOT_MILLIS, ACCOUNTS)) {
+            network.start(progress, stopper);
+            network.awaitAnswers(stopper);
+            progress.accept("waiting " + plan.idle().toSeconds() + " s without load");
+            stopper.pause(plan.idle().toMillis());
+            long idle = largest(network, ServerUse::residentBytes);
+            long idleOwn = largest(network, ServerUse::ownBytes);
+            PaymentLoad payments = new PaymentLoad(network, plan.peers(), ACCOUNTS, plan.transactions(), 0, progress);
+            progress.accept("sending " + plan.transactions() + " payments");
+            payments.start(1);
+            long busy = 0;
+            while (payments.submitted() < plan.transactions()) {
+                payments.failure().ifPresent(failure -> {
+                    throw failure;
+                });
+                stopper.pause(POLL_MILLIS);
+                busy = Math.max(busy, largest(network, ServerUse::residentBytes));
+            }
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("peers", plan.peers())
+                    .put("transactions", plan.transactions())
+                    .put("emptyJvmMiB", emptyJvm() / MIB)
+                    .put("idleMiB", idle / MIB)
+                    .put("idleWithoutFilesMiB", idleOwn / MIB)
+                    .put("underLoadMiB", busy / MIB);
+        }
+    }
+
+    /** One figure of a process. */
+    private interface Figure {
+        long of(ServerUse use) throws IOException;
+    }
+
+    private long largest(ProcessNetwork network, Figure figure) {
+        long largest = 0;
+        for (int peer = 0; peer < plan.peers(); peer++) {
+            largest = Math.max(largest, memory(network.process(peer), figure));
+        }
+        return largest;
+    }
+
+    private static long memory(ProcessHandle process, Figure figure) {
+        try {
+            return figure.of(new ServerUse(process));
+        } catch (IOException e) {
+            throw new StartFailed("the memory of a peer cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private long emptyJvm() {
+        try {
+            Process nothing = Jvm.empty().start();
+            try {
+                stopper.pause(2 * POLL_MILLIS);
+                return memory(nothing.toHandle(), ServerUse::residentBytes);
+            } finally {
+                nothing.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw new StartFailed("cannot start a JVM: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,355 @@
+package org.kindling.bench.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.bench.cpu.SignatureBench;
+import org.kindling.localnet.compare.ProcessNetwork;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.peer.lab.scenario.measure.Distribution;
+import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/**
+ * Measures how long a payment, and a block of payments that all peers have already, take from the first peer to the
+ * last one. Each peer is a process of its own on this machine.
+ *
+ * <p>A peer has an item when its event stream reports it, or when its API has accepted the payment. The time of an API
+ * request in the same run tells what this machine needs for one exchange between two processes.
+ *
+ * <p>The warm-up is counted in slots. Rationale: a JVM compiles code that runs once per slot only after
+ * about 250 of them, and until then its interpreter and compiler take a quarter of the time for a block.
+ */
+public final class PropagationBench {
+    private static final long SLOT_STEP_MILLIS = 1_000;
+    /** Time that a slot leaves for each payment of a block and each peer, in signature checks. */
+    private static final double CHECKS_PER_PAYMENT = 0.5;
+
+    private static final long POLL_MILLIS = 5;
+    private static final long STATUS_MILLIS = 50;
+    private static final long TIMEOUT_MILLIS = 60_000;
+    /** The accounts that a block changes. */
+    private static final int ACCOUNTS = 400;
+    /** The first accounts, which pay the others. */
+    private static final int PAYERS = 100;
+
+    private static final int WARM_UP = 500;
+    private static final int WARM_UP_BLOCKS = 5;
+    private static final int ROUNDS_MAX = 100;
+    /** The share of the payments that a block needs to count as full. */
+    private static final double FULL = 0.9;
+
+    private static final Height EXPIRY = Height.of(500_000);
+
+    private final Load load;
+    private final Path folder;
+    private final Consumer<String> progress;
+    private final Stopper stopper = new Stopper();
+    /** By the id of a payment or block: when each peer reported it. */
+    private final Map<String, Map<Integer, Long>> arrivals = new ConcurrentHashMap<>();
+
+    private final Map<String, Long> blockSizes = new ConcurrentHashMap<>();
+    private final Map<Integer, KeyPair> keys = new HashMap<>();
+    private int signed;
+    /** The events that are timed at the moment: those of payments, then those of blocks. */
+    private volatile String timedEvent = "";
+
+    /**
+     * @param payments payments that are timed, one after another
+     * @param blockPayments payments that wait for each timed block
+     * @param blocks blocks that are timed
+     * @param warmUpSlots slots in which the peers get payments before anything is timed
+     * @param slot empty for one that suits the machine
+     */
+    public record Load(
+            int peers, int payments, int blockPayments, int blocks, int warmUpSlots, Optional<Duration> slot) {}
+
+    /** @param folder directory for the data of all peers; not deleted */
+    public PropagationBench(Load load, Path folder, Consumer<String> progress) {
+        this.load = load;
+        this.folder = folder;
+        this.progress = new DistinctMessages(progress);
+    }
+
+    public ObjectNode run() {
+        double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5)
+                .rawPerSecond(Runtime.getRuntime().availableProcessors());
+        long slotMillis = load.slot().map(Duration::toMillis).orElseGet(() -> slotMillis(load, checksPerSecond));
+        try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMillis, ACCOUNTS)) {
+            network.start(progress, stopper);
+            network.awaitAnswers(stopper);
+            listen(network, "accepted-transaction");
+            warmUp(network, slotMillis);
+            progress.accept("timing " + load.payments() + " payments");
+            List<Double> payments = payOneByOne(network, load.payments());
+            arrivals.clear();
+            listen(network, "accepted-block");
+            List<Double> blocks = new ArrayList<>();
+            List<Double> sizes = new ArrayList<>();
+            for (int i = 0; i < WARM_UP_BLOCKS; i++) {
+                progress.accept("filling block " + (i + 1) + " of " + WARM_UP_BLOCKS + " to warm up");
+                fillBlock(network);
+            }
+            for (int i = 0; i < load.blocks(); i++) {
+                progress.accept("filling block " + (i + 1) + " of " + load.blocks());
+                String block = fillBlock(network);
+                blocks.add(spreadMillis(block));
+                sizes.add((double) blockSizes.getOrDefault(block, 0L));
+            }
+            ObjectNode result = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("peers", load.peers())
+                    .put("payments", load.payments())
+                    .put("blocks", load.blocks())
+                    .put("slotMillis", slotMillis)
+                    .put("warmUpSlots", load.warmUpSlots())
+                    .put("verificationsPerSecond", Math.round(checksPerSecond));
+            result.set("paymentMillis", json(payments));
+            result.set("blockMillis", json(blocks));
+            result.set("paymentsInBlock", json(sizes));
+            result.set("apiRequestMillis", json(apiRequests(network)));
+            stopper.stop();
+            return result;
+        }
+    }
+
+    /** A slot in which a block is not late, on a machine that checks signatures this fast. */
+    static long slotMillis(Load load, double checksPerSecond) {
+        double millis = 1_000.0 * load.peers() * load.blockPayments() * CHECKS_PER_PAYMENT / checksPerSecond;
+        return SLOT_STEP_MILLIS * (long) Math.ceil(millis / SLOT_STEP_MILLIS);
+    }
+
+    private void warmUp(ProcessNetwork network, long slotMillis) {
+        long startNanos = System.nanoTime();
+        long slots = 0;
+        do {
+            progress.accept("sending payments to warm up, slot " + slots + " of " + load.warmUpSlots());
+            payOneByOne(network, WARM_UP);
+            arrivals.clear();
+            slots = (System.nanoTime() - startNanos) / 1_000_000 / slotMillis;
+        } while (slots < load.warmUpSlots());
+    }
+
+    /** Notes when each peer reports events of this name, until others are timed. */
+    private void listen(ProcessNetwork network, String event) {
+        timedEvent = event;
+        for (int number = 0; number < load.peers(); number++) {
+            int peer = number;
+            ApiClient api = network.api(peer).orElseThrow();
+            Thread thread = new Thread(() -> listen(api, event, peer), "events-" + peer);
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private void listen(ApiClient api, String name, int peer) {
+        try {
+            api.listen(List.of(name), event -> {
+                boolean isOver = stopper.isStopped() || !name.equals(timedEvent);
+                if (!isOver) {
+                    note(name, event.path("fields"), peer, System.nanoTime());
+                }
+                return isOver;
+            });
+        } catch (IOException ended) {
+            if (!stopper.isStopped() && name.equals(timedEvent)) {
+                progress.accept("the event stream of a peer ended: " + ended.getMessage());
+            }
+        }
+    }
+
+    private void note(String event, JsonNode fields, int peer, long nanos) {
+        if (event.equals("accepted-transaction")) {
+            arrived(fields.path("transaction").asText(), peer, nanos);
+        } else if (event.equals("accepted-block")) {
+            blockSizes.put(
+                    fields.path("block").asText(), fields.path("transactions").asLong());
+            arrived(fields.path("block").asText(), peer, nanos);
+        }
+    }
+
+    private void arrived(String id, int peer, long nanos) {
+        arrivals.computeIfAbsent(id, any -> new ConcurrentHashMap<>()).putIfAbsent(peer, nanos);
+    }
+
+    private List<Double> payOneByOne(ProcessNetwork network, int count) {
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Transaction payment = nextPayment(network);
+            String id = payment.id().hex();
+            submit(network, i % load.peers(), List.of(payment));
+            arrived(id, i % load.peers(), System.nanoTime());
+            await("a payment to reach all peers", () -> hasReachedAll(id));
+            millis.add(spreadMillis(id));
+        }
+        return millis;
+    }
+
+    /**
+     * Submits payments until a block with nearly as many as asked for has reached all peers, and returns its id. Peers
+     * make large blocks only after smaller ones have come in time.
+     *
+     * <p>The first payment of each payer comes last, right after a block. Rationale: the others wait for its nonce, so
+     * they may take several slots to reach all peers.
+     */
+    private String fillBlock(ProcessNetwork network) {
+        for (int attempt = 0; attempt < ROUNDS_MAX; attempt++) {
+            awaitWaiting(network, 0);
+            List<Transaction> payments = Stream.generate(() -> nextPayment(network))
+                    .limit(load.blockPayments())
+                    .toList();
+            int first = Math.min(PAYERS, payments.size());
+            submitToAll(network, payments.subList(first, payments.size()));
+            awaitWaiting(network, payments.size() - first);
+            blockSizes.clear();
+            await("the next block", () -> blockSizes.keySet().stream().anyMatch(this::hasReachedAll));
+            blockSizes.clear();
+            submit(network, attempt % load.peers(), payments.subList(0, first));
+            boolean areKnown = areKnown(network, payments.size());
+            await("the next block", STATUS_MILLIS, () -> largestBlock().isPresent());
+            String block = largestBlock().orElseThrow();
+            if (areKnown && blockSizes.getOrDefault(block, 0L) >= FULL * load.blockPayments()) {
+                return block;
+            }
+        }
+        throw new StartFailed("no block had " + load.blockPayments() + " payments; choose fewer with --block-payments");
+    }
+
+    /** Waits until all peers have this many payments; false if a block with payments came first. */
+    private boolean areKnown(ProcessNetwork network, int payments) {
+        await("payments to reach all peers", STATUS_MILLIS, () -> hasBlock() || isWaitingOnAll(network, payments));
+        return !hasBlock();
+    }
+
+    private boolean hasBlock() {
+        return blockSizes.values().stream().anyMatch(size -> size > 0);
+    }
+
+    private void awaitWaiting(ProcessNetwork network, int payments) {
+        await(payments + " payments to wait on all peers", STATUS_MILLIS, () -> isWaitingOnAll(network, payments));
+    }
+
+    private boolean isWaitingOnAll(ProcessNetwork network, int payments) {
+        return IntStream.range(0, load.peers())
+                .allMatch(peer -> network.read(peer, "/v1/status")
+                        .filter(status -> status.path("waiting").asLong() == payments)
+                        .isPresent());
+    }
+
+    private Optional<String> largestBlock() {
+        return blockSizes.entrySet().stream()
+                .filter(block -> block.getValue() > 0 && hasReachedAll(block.getKey()))
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey);
+    }
+
+    /** Submits an equal share of the payments to each peer. */
+    private void submitToAll(ProcessNetwork network, List<Transaction> payments) {
+        int share = Math.min(PaymentLoad.BATCH, payments.size() / load.peers() + 1);
+        for (int from = 0; from < payments.size(); from += share) {
+            submit(
+                    network,
+                    from / share % load.peers(),
+                    payments.subList(from, Math.min(payments.size(), from + share)));
+        }
+    }
+
+    /** Submits the payments until the peer has room for all of them. */
+    private void submit(ProcessNetwork network, int peer, List<Transaction> payments) {
+        await(
+                "a peer to take payments",
+                STATUS_MILLIS,
+                () -> answers(network, peer, payments).stream()
+                        .allMatch(answer -> answer.path("status").asInt() / 100 == 2));
+    }
+
+    /** The payers pay in turn. */
+    private Transaction nextPayment(ProcessNetwork network) {
+        int number = signed++;
+        KeyPair payer = keys.computeIfAbsent(number % PAYERS, network::account);
+        KeyPair payee = keys.computeIfAbsent(PAYERS + number % (ACCOUNTS - PAYERS), network::account);
+        return new TransactionBody(
+                        network.spec().id(),
+                        network.spec().branch(),
+                        payer.publicKey(),
+                        number / PAYERS,
+                        Amount.of(1),
+                        EXPIRY,
+                        Payload.Transfer.to(Address.of(payee.publicKey()), Amount.of(1)))
+                .sign(payer);
+    }
+
+    private static List<JsonNode> answers(ProcessNetwork network, int peer, List<Transaction> payments) {
+        try {
+            return network.api(peer).orElseThrow().submitAll(payments);
+        } catch (IOException e) {
+            throw new StartFailed("a peer did not take payments: " + e.getMessage(), e);
+        }
+    }
+
+    private boolean hasReachedAll(String id) {
+        return arrivals.getOrDefault(id, Map.of()).size() == load.peers();
+    }
+
+    private double spreadMillis(String id) {
+        List<Long> nanos =
+                arrivals.getOrDefault(id, Map.of()).values().stream().sorted().toList();
+        return (nanos.get(nanos.size() - 1) - nanos.get(0)) / 1e6;
+    }
+
+    private void await(String what, BooleanSupplier isDone) {
+        await(what, POLL_MILLIS, isDone);
+    }
+
+    private void await(String what, long pollMillis, BooleanSupplier isDone) {
+        long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000;
+        while (!isDone.getAsBoolean()) {
+            if (System.nanoTime() > end) {
+                throw new StartFailed("gave up waiting for " + what);
+            }
+            stopper.pause(pollMillis);
+        }
+    }
+
+    private static List<Double> apiRequests(ProcessNetwork network) {
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            long start = System.nanoTime();
+            network.read(0, "/livez");
+            millis.add((System.nanoTime() - start) / 1e6);
+        }
+        return millis;
+    }
+
+    private static ObjectNode json(List<Double> values) {
+        Distribution all = new Distribution(values);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("median", round(all.median()))
+                .put("p99", round(all.quantile(0.99)));
+    }
+
+    private static double round(double value) {
+        return Math.round(value * 100) / 100.0;
+    }
+}

@@ -1,0 +1,298 @@
+package org.kindling.localnet.compare;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.kindling.peer.lab.compare.Comparison;
+import org.kindling.peer.lab.compare.Design;
+import org.kindling.peer.lab.compare.FailurePlan;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
+import org.kindling.peer.lab.compare.RunResult;
+import org.kindling.peer.lab.compare.RunResult.Outcome;
+
+/** The results of a comparison by design: the median of each figure over the seeds, its range, and the best designs. */
+public final class Summary {
+    /** Follows a cell of the best designs in plain text. */
+    public static final String BEST = " *";
+
+    private static final int HIGHER = 1;
+    private static final int LOWER = -1;
+    private static final int NEITHER = 0;
+
+    /**
+     * A row of the table.
+     *
+     * @param better the sign of a difference that is an advantage
+     * @param noise a difference up to this is a tie
+     * @param merit what the best design has
+     */
+    private record Line(Figure figure, int better, double noise, String merit) {}
+
+    private static final List<Line> LINES = List.of(
+            new Line(Figure.ACCEPTED, HIGHER, 2, "most payments accepted"),
+            new Line(Figure.FINAL, HIGHER, 2, "most payments final within 10 s"),
+            new Line(Figure.BUSY, LOWER, 0, "least overload"),
+            new Line(Figure.UNFINISHED, LOWER, 0, "fewest payments left without finality"),
+            new Line(Figure.OUTAGE, LOWER, 2, "shortest outage"),
+            new Line(Figure.FINALITY_GAP, LOWER, 4, "shortest time without finality"),
+            new Line(Figure.MEDIAN_WAIT, LOWER, 1, "shortest usual wait"),
+            new Line(Figure.LONGEST_WAIT, LOWER, 4, "shortest worst wait"),
+            new Line(Figure.ACCEPTED_TWICE, LOWER, 0, "fewest double spends accepted"),
+            new Line(Figure.UNDONE, LOWER, 0, "fewest payments undone"),
+            new Line(Figure.CONFLICTS, LOWER, 0, "fewest final blocks reverted"),
+            new Line(Figure.NEWCOMERS, HIGHER, 0, "most newcomers admitted"),
+            new Line(Figure.INVITED, HIGHER, 0, "most invited members admitted"),
+            new Line(Figure.JOIN, NEITHER, 0, ""),
+            new Line(Figure.MISLED, LOWER, 0, "fewest members misled"),
+            new Line(Figure.SUSPECTING, NEITHER, 0, ""),
+            new Line(Figure.MESSAGES, LOWER, 1, "fewest messages"),
+            new Line(Figure.KILOBYTES, LOWER, 0.2, "fewest bytes"),
+            new Line(Figure.CENTRAL_REQUESTS, LOWER, 0, "fewest requests to a central service"));
+
+    /** @param text such as {@code 4 (3–6)} */
+    record Cell(String text, boolean isBest) {}
+
+    /** @param cells one for each design */
+    record Row(String title, List<Cell> cells) {}
+
+    private final FailurePlan plan;
+    private final int members;
+    private final Map<Design, List<RunResult>> runs = new LinkedHashMap<>();
+    private final RunResult any;
+
+    /**
+     * @param members at the start
+     * @param results not empty
+     */
+    public Summary(FailurePlan plan, int members, List<RunResult> results) {
+        this.plan = plan;
+        this.members = members;
+        this.any = results.get(0);
+        results.forEach(result ->
+                runs.computeIfAbsent(result.design(), none -> new ArrayList<>()).add(result));
+    }
+
+    /** Such as "1 seed" and "2 seeds". */
+    public static String counted(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    FailurePlan plan() {
+        return plan;
+    }
+
+    int members() {
+        return members;
+    }
+
+    public List<Design> designs() {
+        return List.copyOf(runs.keySet());
+    }
+
+    private List<RunResult> runs(Design design) {
+        return runs.getOrDefault(design, List.of());
+    }
+
+    public int seeds() {
+        return runs.values().stream().mapToInt(List::size).max().orElse(0);
+    }
+
+    /** Titles of the designs, after an empty cell. */
+    public List<String> heads() {
+        List<String> heads = new ArrayList<>(List.of(""));
+        designs().forEach(design -> heads.add(design.title()));
+        return heads;
+    }
+
+    /** The figures that say something about this plan. */
+    List<Figure> figures() {
+        return LINES.stream().map(Line::figure).filter(this::isRelevant).toList();
+    }
+
+    private boolean isRelevant(Figure figure) {
+        return switch (figure) {
+            case NEWCOMERS -> any.newcomers() > 0;
+            case INVITED -> any.invited() > 0;
+            case JOIN -> any.newcomers() + any.invited() > 0;
+            case ACCEPTED_TWICE, UNDONE -> plan.has(Kind.DOUBLE_SPEND);
+            case MISLED, SUSPECTING -> plan.has(Kind.LYING_TRACKER);
+            case BUSY, UNFINISHED -> hasHappened(figure);
+            default -> true;
+        };
+    }
+
+    private boolean hasHappened(Figure figure) {
+        return runs.values().stream().flatMap(List::stream).anyMatch(run -> figure.of(run) > 0);
+    }
+
+    List<Row> rows() {
+        List<Row> rows = new ArrayList<>();
+        for (Figure figure : figures()) {
+            List<Design> best = best(figure);
+            rows.add(new Row(
+                    figure.title() + total(figure),
+                    designs().stream()
+                            .map(design -> new Cell(cell(figure, design), best.contains(design)))
+                            .toList()));
+        }
+        return rows;
+    }
+
+    /** The rows for a terminal. */
+    public List<List<String>> textRows() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Row row : rows()) {
+            List<String> cells = new ArrayList<>(List.of(row.title()));
+            row.cells().forEach(cell -> cells.add(cell.text() + (cell.isBest() ? BEST : "")));
+            rows.add(cells);
+        }
+        return rows;
+    }
+
+    /** What a count is a part of. */
+    private String total(Figure figure) {
+        return switch (figure) {
+            case NEWCOMERS -> ", of " + any.newcomers();
+            case INVITED -> ", of " + any.invited();
+            case ACCEPTED_TWICE -> ", of " + any.doubleSpends().attempts();
+            case MESSAGES, KILOBYTES -> ", " + members + " members";
+            default -> "";
+        };
+    }
+
+    /** In ascending order. */
+    private List<Double> values(Figure figure, Design design) {
+        return runs(design).stream()
+                .filter(figure::isMeasured)
+                .map(figure::of)
+                .sorted()
+                .toList();
+    }
+
+    /** 0 if it was measured in no run. */
+    public double median(Figure figure, Design design) {
+        return RunResult.median(values(figure, design));
+    }
+
+    private String cell(Figure figure, Design design) {
+        List<Double> values = values(figure, design);
+        if (values.isEmpty()) {
+            return "–";
+        }
+        String median = figure.format(median(figure, design));
+        String least = figure.format(values.get(0));
+        String most = figure.format(values.get(values.size() - 1));
+        return least.equals(most) ? median : median + " (" + least + "–" + most + ")";
+    }
+
+    /** The designs whose median is the best one or ties with it; none if all tie. */
+    private List<Design> best(Figure figure) {
+        Line line =
+                LINES.stream().filter(one -> one.figure() == figure).findFirst().orElseThrow();
+        List<Design> measured = designs().stream()
+                .filter(design -> !values(figure, design).isEmpty())
+                .toList();
+        double top = measured.stream()
+                .mapToDouble(design -> line.better() * median(figure, design))
+                .max()
+                .orElse(0);
+        List<Design> best = measured.stream()
+                .filter(design -> line.better() * median(figure, design) >= top - line.noise())
+                .toList();
+        return best.size() == measured.size() ? List.of() : best;
+    }
+
+    /** The figures in which this design is the best, alone or with others. */
+    public List<Figure> wins(Design design) {
+        return figures().stream()
+                .filter(figure -> best(figure).contains(design))
+                .toList();
+    }
+
+    /** The same in words. */
+    List<String> merits(Design design) {
+        List<Figure> wins = wins(design);
+        return LINES.stream()
+                .filter(line -> wins.contains(line.figure()))
+                .map(Line::merit)
+                .toList();
+    }
+
+    /** Sentences that are needed to read the table rightly. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        IntSummaryStatistics seeds = Arrays.stream(Design.values())
+                .mapToInt(design -> runs(design).size())
+                .summaryStatistics();
+        if (seeds.getMin() != seeds.getMax()) {
+            notes.add("The comparison was interrupted: the designs have " + seeds.getMin() + " to "
+                    + counted(seeds.getMax(), "finished run") + ".");
+        }
+        notes.add("Traffic is measured while all designs have the same " + members + " members: for "
+                + (Comparison.LEAD_SECONDS + plan.calmSeconds()) + " s"
+                + (plan.incidents().isEmpty() ? "." : " before the first event."));
+        if (hasHappened(Figure.BUSY)) {
+            notes.add("Overload made payments fail: peers refused them as busy in "
+                    + designs().stream()
+                            .filter(design -> runs(design).stream().anyMatch(run -> run.refusedAsBusy() > 0))
+                            .map(Design::title)
+                            .collect(joining(", "))
+                    + ".");
+        }
+        if (hasHappened(Figure.UNFINISHED)) {
+            notes.add("A payment that is not final at the end counts with the time that it has waited until then.");
+        }
+        if (plan.has(Kind.LYING_TRACKER)) {
+            notes.add("Only the tracker lies. The server and the hash table stay honest.");
+        }
+        return notes;
+    }
+
+    /** Average numbers of payments by second and outcome, over all seeds. */
+    List<double[]> timeline(Design design) {
+        List<double[]> timeline = new ArrayList<>();
+        List<RunResult> of = runs(design);
+        for (RunResult run : of) {
+            for (int second = 0; second < run.seconds().size(); second++) {
+                if (timeline.size() <= second) {
+                    timeline.add(new double[Outcome.values().length]);
+                }
+                int[] counts = run.seconds().get(second);
+                for (int outcome = 0; outcome < counts.length; outcome++) {
+                    timeline.get(second)[outcome] += (double) counts[outcome] / of.size();
+                }
+            }
+        }
+        return timeline;
+    }
+
+    /** The longest wait until final by the second of the submission, as the median over all seeds. */
+    double[] waits(Design design) {
+        return IntStream.range(0, plan.seconds())
+                .mapToDouble(second -> RunResult.median(runs(design).stream()
+                        .map(run -> run.finality().waitSeconds().get(second))
+                        .toList()))
+                .toArray();
+    }
+
+    /** One row for each run: design, seed and all figures, for spreadsheets. */
+    List<List<String>> runRows() {
+        List<List<String>> rows = new ArrayList<>();
+        List<String> heads = new ArrayList<>(List.of("design", "seed", "payments"));
+        Arrays.stream(Figure.values()).map(Figure::slug).forEach(heads::add);
+        rows.add(heads);
+        runs.forEach((design, of) -> of.forEach(run -> {
+            List<String> row = new ArrayList<>(
+                    List.of(design.slug(), Long.toString(run.seed()), Integer.toString(run.payments())));
+            Arrays.stream(Figure.values()).forEach(figure -> row.add(figure.format(figure.of(run))));
+            rows.add(row);
+        }));
+        return rows;
+    }
+}

@@ -14,7 +14,6 @@ import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.announce.TrackerUrl;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -33,7 +32,7 @@ record PeerSettings(CommandSpec root, Path folder) {
 
     void requirePeer() {
         PeerFolderProbe.rejectForbidden(folder);
-        if (PeerFolder.nodeId(folder).isEmpty() && !new StoredOptions(folder).exists()) {
+        if (!PeerFolderProbe.hasPeer(folder) && !new StoredOptions(folder).exists()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "no peer has run in '" + folder + "'; name its data directory with --data DIR");
         }

@@ -19,7 +19,6 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.FileFailure;
 import org.kindling.files.FolderLock;
-import org.kindling.peer.shell.disk.store.PeerFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -60,7 +59,7 @@ final class StopCommand implements Runnable {
         PeerFolderProbe.rejectFile(folder);
         PeerFolderProbe.rejectForbidden(folder);
         List<Path> peers = UpCommand.peerFolders(folder);
-        boolean isNetwork = !peers.isEmpty() && PeerFolder.nodeId(folder).isEmpty();
+        boolean isNetwork = !peers.isEmpty() && !PeerFolderProbe.hasPeer(folder);
         Path own = isNetwork ? UpCommand.lockFolder(folder) : folder;
         List<Path> locked = Stream.concat(Stream.of(own), isNetwork ? peers.stream() : Stream.of())
                 .filter(StopCommand::isLocked)
@@ -83,7 +82,7 @@ final class StopCommand implements Runnable {
     }
 
     private static boolean wasUsed(Path folder) {
-        return Files.exists(folder.resolve("lock")) || PeerFolder.nodeId(folder).isPresent();
+        return Files.exists(folder.resolve("lock")) || PeerFolderProbe.hasPeer(folder);
     }
 
     private static boolean isLocked(Path folder) {

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.chain.FinalityAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.WorkNetwork;
@@ -89,8 +91,7 @@ final class DoctorIT {
                 + "'kind':'damage-skipped','file':'blocks.log','words':'one block is damaged','remedy':'check the disk',"
                 + "'ordinary':false},{'at':'2026-01-01T00:00:00Z','kind':'made-again','file':'index',"
                 + "'words':'the previous run ended suddenly','remedy':'nothing','ordinary':true}]}}";
-        try (CannedResponses peer = new CannedResponses(
-                Map.of("/v1/status", status.replace('\'', '"'), "/v1/finality", "{}", "/readyz", "{}"))) {
+        try (CannedResponses peer = peerWith(status)) {
             CommandOutput text = CommandOutput.by("doctor", "--api", peer.url());
             CommandOutput json = CommandOutput.by("doctor", "--api", peer.url(), "--json");
             CommandOutput overview = CommandOutput.by("status", "--api", peer.url());
@@ -113,8 +114,7 @@ final class DoctorIT {
     void aCopiedDataDirectoryIsReportedWithARemedy() throws Exception {
         String status = "{'links':1,'storage':'fine','endpoints':['203.0.113.7:7000'],'duplicateNode':{"
                 + "'lastSeen':'2026-01-01T00:00:00Z','words':'same node key','remedy':'use a new directory'}}";
-        try (CannedResponses peer = new CannedResponses(
-                Map.of("/v1/status", status.replace('\'', '"'), "/v1/finality", "{}", "/readyz", "{}"))) {
+        try (CannedResponses peer = peerWith(status)) {
             assertThat(CommandOutput.by("doctor", "--api", peer.url()).out())
                     .contains("! same node key\n  use a new directory");
             assertThat(CommandOutput.by("status", "--api", peer.url()).out())
@@ -129,8 +129,7 @@ final class DoctorIT {
         String status =
                 "{'links':4,'storage':'fine','endpoints':['203.0.113.7:7000'],'discovery':{'known':9,'sources':["
                         + source + "]}}";
-        try (CannedResponses peer = new CannedResponses(
-                Map.of("/v1/status", status.replace('\'', '"'), "/v1/finality", "{}", "/readyz", "{}"))) {
+        try (CannedResponses peer = peerWith(status)) {
             CommandOutput output = CommandOutput.by("doctor", "--api", peer.url(), "--json");
 
             JsonNode listed = JSON.readTree(output.out()).path("ways").path(0);
@@ -139,5 +138,12 @@ final class DoctorIT {
             assertThat(listed.path("works").asBoolean(true)).isFalse();
             assertThat(listed.path("nextTry").asText()).isEqualTo("2026-01-01T00:00:00Z");
         }
+    }
+
+    private static CannedResponses peerWith(String status) throws Exception {
+        return new CannedResponses(Map.of(
+                "/v1/status", SampleJson.text(status, StatusAnswer.class),
+                "/v1/finality", SampleJson.text("{}", FinalityAnswer.class),
+                "/readyz", "{\"status\":\"ready\"}"));
     }
 }

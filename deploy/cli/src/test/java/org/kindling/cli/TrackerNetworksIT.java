@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.tracker.ServedNetworksAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.tracker.TrackerAdministration;
@@ -248,7 +249,8 @@ final class TrackerNetworksIT {
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         try (ServerSocket otherProgram = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                CannedResponses next = new CannedResponses(Map.of("/v1/networks", "{\"mode\":\"open\"}"))) {
+                CannedResponses next = new CannedResponses(
+                        Map.of("/v1/networks", SampleJson.text("{'mode':'open'}", ServedNetworksAnswer.class)))) {
             otherProgram.setSoTimeout(1);
             Files.writeString(url, "http://127.0.0.1:" + otherProgram.getLocalPort());
             try (Kindling command = Kindling.start(folder, "tracker", "networks", "--data", "t", "--json");

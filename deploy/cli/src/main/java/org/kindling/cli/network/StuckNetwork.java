@@ -1,18 +1,20 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.FinalityAnswer;
+import org.kindling.api.chain.FinalitySummary;
+import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -53,61 +55,51 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
 
     /** Queries the peer; fails if the network is not stalled. */
     public static StuckNetwork seenBy(PeerOption peer) {
-        JsonNode finality = finality(peer);
-        requireStuck(finality);
-        JsonNode network = peer.ask(client -> client.read("/v1/network"));
-        JsonNode recovery = finality.path("recovery");
-        List<PublicKey> operators = new ArrayList<>();
-        recovery.path("operators").forEach(key -> operators.add(PublicKey.fromHex(key.asText())));
-        List<Validator> validators = new ArrayList<>();
-        String prefix = network.path("addressPrefix").asText();
-        finality.path("validators").forEach(validator -> validators.add(validator(validator, prefix)));
-        JsonNode last = recovery.path("lastFinal");
+        FinalityAnswer finality = finality(peer);
+        FinalityAnswer.Recovery recovery = finality.recovery()
+                .orElseThrow(() -> refused(
+                        "this network was created without operators, so it cannot continue without the absent validators: "
+                                + finality.summary().words()));
+        requireStuck(finality.summary());
+        NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
+        FinalitySummary.Checkpoint last = recovery.lastFinal();
         return new StuckNetwork(
                 new Where(
-                        new NetworkId(Hash.fromHex(network.path("id").asText())),
-                        network.path("branch").asInt(),
-                        new Checkpoint(
-                                Slot.of(last.path("slot").asLong()),
-                                Hash.fromHex(last.path("block").asText())),
-                        last.path("height").asLong()),
-                new Voting.Operators(recovery.path("needed").asInt(), operators),
-                List.copyOf(validators),
-                peer.ask(client -> client.read("/v1/status")).path("links").asInt() == 0);
+                        network.id(),
+                        (int) network.branch(),
+                        new Checkpoint(Slot.of(last.slot()), last.block()),
+                        last.height()),
+                new Voting.Operators(recovery.needed(), recovery.operators()),
+                finality.validators().stream()
+                        .map(validator -> validator(validator, network.addressPrefix()))
+                        .toList(),
+                peer.read(PeerRoutes.STATUS).links() == 0);
     }
 
-    private static Validator validator(JsonNode validator, String prefix) {
-        PublicKey key = PublicKey.fromHex(validator.path("validator").asText());
-        return new Validator(
-                key,
-                Address.of(key).text(prefix),
-                validator.path("stake").asLong(),
-                !validator.path("votedLately").asBoolean());
+    /** The address is derived here, so that a peer cannot put a known address beside another key. */
+    private static Validator validator(FinalityAnswer.Validator validator, String prefix) {
+        PublicKey key = validator.validator();
+        return new Validator(key, Address.of(key).text(prefix), validator.stake(), !validator.votedLately());
     }
 
-    private static JsonNode finality(PeerOption peer) {
-        PeerOption.Question<JsonNode> question = client -> client.read("/v1/finality?count=1000");
+    private static FinalityAnswer finality(PeerOption peer) {
+        ApiRoute.Target<Void, FinalityAnswer> all = PeerRoutes.FINALITY.at().with("count", 1000);
         return WaitOption.within(
                         SYNC_TIMEOUT,
-                        () -> Optional.of(peer.ask(question))
-                                .filter(answer -> !answer.path("state").asText().equals("waiting")))
-                .orElseGet(() -> peer.ask(question));
+                        () -> Optional.of(peer.answer(all).value())
+                                .filter(answer -> answer.summary().state() != FinalitySummary.State.WAITING))
+                .orElseGet(() -> peer.answer(all).value());
     }
 
-    private static void requireStuck(JsonNode finality) {
-        String reason = finality.path("words").asText();
-        if (!finality.has("recovery")) {
-            throw refused(
-                    "this network was created without operators, so it cannot continue without the absent validators: "
-                            + reason);
-        }
-        switch (finality.path("state").asText()) {
-            case "stalled" -> {}
-            case "works" -> throw refused("the network is not stalled: " + reason);
-            case "waiting" ->
+    private static void requireStuck(FinalitySummary finality) {
+        String reason = finality.words();
+        switch (finality.state()) {
+            case STALLED -> {}
+            case WORKS -> throw refused("the network is not stalled: " + reason);
+            case WAITING ->
                 throw new CommandFailed(
                         ExitCode.NOT_READY, reason + "; try again once 'kindling status' shows that it has caught up");
-            default -> throw refused(reason);
+            case OFF, CONFLICT, UNKNOWN -> throw refused(reason);
         }
     }
 

@@ -1,23 +1,13 @@
 package org.kindling.cli.option;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.NetworkFiles;
 import org.kindling.files.FileFailure;
-import org.kindling.files.NewerFormat;
-import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.store.PeerFolder;
-import org.kindling.protocol.identity.Capsule;
-import org.kindling.protocol.identity.NetworkId;
-import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.files.NodeKeyFile;
 
-/** Checks a data directory before a peer starts, so that each error has its own exit code. */
+/** Checks of a data directory that neither lock nor change it. */
 public final class PeerFolderProbe {
     private PeerFolderProbe() {}
 
@@ -25,16 +15,6 @@ public final class PeerFolderProbe {
     public static void rejectFile(Path folder) {
         if (Files.isRegularFile(folder)) {
             throw new CommandFailed(ExitCode.USAGE, "--data is '" + folder + "', which is not a directory");
-        }
-    }
-
-    private static void rejectNewerFormats(Path folder) {
-        try {
-            PeerFolder.requireKnownFormats(folder);
-        } catch (NewerFormat e) {
-            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            // The peer reports the reason when it starts.
         }
     }
 
@@ -49,45 +29,8 @@ public final class PeerFolderProbe {
         }
     }
 
-    /**
-     * Rejects options that name no network, or another one than that of the data directory.
-     *
-     * @return the network spec; empty if it must be fetched first
-     */
-    public static Optional<NetworkSpec> requireNetwork(PeerOptions options) {
-        rejectFile(options.folder());
-        rejectForbidden(options.folder());
-        rejectNewerFormats(options.folder());
-        List<NetworkId> given = new ArrayList<>();
-        options.spec().map(NetworkSpec::id).ifPresent(given::add);
-        options.capsule().map(Capsule::network).ifPresent(given::add);
-        boolean hasNetwork = Files.exists(options.folder().resolve(NetworkFiles.SPEC_FILE));
-        if (given.isEmpty() && !hasNetwork) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "'" + options.folder()
-                            + "' does not belong to a network yet; name one with --network DIR or --join CAPSULE");
-        }
-        Optional<NetworkSpec> storedSpec = hasNetwork ? storedSpec(options.folder()) : Optional.empty();
-        for (NetworkId id : given) {
-            if (storedSpec.isPresent() && !storedSpec.get().id().equals(id)) {
-                throw new CommandFailed(
-                        ExitCode.REFUSED,
-                        "'" + options.folder() + "' belongs to network '"
-                                + storedSpec.get().name() + "' ("
-                                + storedSpec.get().id() + "), not to " + id
-                                + "; choose another data directory");
-            }
-        }
-        return storedSpec.or(options::spec);
-    }
-
-    /** Empty if the directory cannot be read; the peer then reports the reason when it starts. */
-    private static Optional<NetworkSpec> storedSpec(Path folder) {
-        try (PeerFolder peerFolder = PeerFolder.open(folder, report -> {})) {
-            return peerFolder.networkSpec();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+    /** Whether a peer has run in this directory. Rationale: deriving its node id would load the cryptography. */
+    public static boolean hasPeer(Path folder) {
+        return Files.isRegularFile(NodeKeyFile.in(folder).path());
     }
 }

@@ -120,7 +120,7 @@ public final class PeerOption {
     public CommandFailed failure(IOException error) {
         boolean isStopped =
                 error.getCause() instanceof ConnectException || error.getCause() instanceof NoSuchFileException;
-        return folder().filter(directory -> isStopped && isPeerFolder(directory))
+        return folder().filter(directory -> isStopped && PeerFolderProbe.hasPeer(directory))
                 .map(directory -> new CommandFailed(ExitCode.NOT_READY, notRunning(directory), error))
                 .orElseGet(() -> CommandFailed.ofRequest(error));
     }
@@ -172,15 +172,11 @@ public final class PeerOption {
         } catch (ApiException e) {
             throw new CommandFailed(CommandFailed.exitCode(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
         } catch (IOException e) {
-            Optional<Path> stopped =
-                    folder().filter(directory -> e.getCause() instanceof ConnectException && isPeerFolder(directory));
+            Optional<Path> stopped = folder().filter(directory ->
+                    e.getCause() instanceof ConnectException && PeerFolderProbe.hasPeer(directory));
             String message = stopped.map(PeerOption::notRunning).orElse(String.valueOf(e.getMessage()));
             throw new CommandFailed(ExitCode.NOT_READY, message, e);
         }
-    }
-
-    private static boolean isPeerFolder(Path folder) {
-        return PeerFolder.nodeId(folder).isPresent();
     }
 
     private static String notRunning(Path folder) {
@@ -217,7 +213,7 @@ public final class PeerOption {
             throw new CommandFailed(ExitCode.USAGE, "--data and --api both name a peer; leave one of them out");
         }
         if (data == null && api == null) {
-            return Settings.of(command).defaultFolder().filter(PeerOption::isPeerFolder);
+            return Settings.of(command).defaultFolder().filter(PeerFolderProbe::hasPeer);
         }
         return isTyped("--api") ? Optional.empty() : Optional.ofNullable(data);
     }
@@ -232,7 +228,7 @@ public final class PeerOption {
         try {
             return TextFile.value(file);
         } catch (NoSuchFileException e) {
-            String message = isPeerFolder(folder)
+            String message = PeerFolderProbe.hasPeer(folder)
                     ? notRunning(folder)
                     : "'" + file + "' does not exist; is '" + folder + "' the data directory of a running peer?";
             throw new CommandFailed(ExitCode.NOT_READY, message, e);

@@ -1,14 +1,18 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.HeaderSummary;
+import org.kindling.api.json.Answer;
+import org.kindling.api.ledger.BlockAnswer;
+import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
+import org.kindling.protocol.crypto.PublicKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -36,35 +40,37 @@ public final class BlockCommand implements Runnable {
             throw new CommandFailed(
                     ExitCode.USAGE, "'" + reference + "' is not a height, a block id (64 hex digits) or 'head'");
         }
-        Optional<JsonNode> found = peer.ask(client -> {
-            String heightOrId = reference.equals("head")
-                    ? client.read("/v1/head").path("height").asText()
-                    : reference;
-            return client.find("/v1/blocks/" + heightOrId.toLowerCase(Locale.ROOT));
-        });
-        JsonNode block = found.orElseThrow(
-                () -> new CommandFailed(ExitCode.REFUSED, "the peer does not have block '" + reference + "'"));
+        String heightOrId = reference.equals("head")
+                ? Long.toString(peer.read(PeerRoutes.HEAD).height())
+                : reference.toLowerCase(Locale.ROOT);
+        Answer<BlockAnswer> block = peer.query(client -> client.findAnswer(PeerRoutes.BLOCK.at(heightOrId)))
+                .orElseThrow(
+                        () -> new CommandFailed(ExitCode.REFUSED, "the peer does not have block '" + reference + "'"));
         if (printer.isJson()) {
             printer.json(block);
-            return;
+        } else {
+            print(block.value());
         }
-        printer.line("block " + block.path("height").asLong() + "  "
-                + block.path("id").asText());
+    }
+
+    private void print(BlockAnswer block) {
+        HeaderSummary header = block.header();
+        printer.line("block " + header.height() + "  " + header.id().hex());
         printer.line("  status          " + StatusText.ofBlock(block));
-        for (String key : List.of("time", "parent", "producer", "stateRoot", "transactionRoot", "bits", "validator")) {
-            if (block.has(key)) {
-                printer.line("  " + key + " ".repeat(16 - key.length())
-                        + block.path(key).asText());
-            }
-        }
-        for (JsonNode guilty : block.path("guilty")) {
+        printer.line("  time            " + header.time());
+        printer.line("  parent          " + header.parent().hex());
+        printer.line("  producer        " + header.producer());
+        printer.line("  stateRoot       " + header.stateRoot().hex());
+        printer.line("  transactionRoot " + header.transactionRoot().hex());
+        header.bits().ifPresent(bits -> printer.line("  bits            " + bits));
+        header.validator().ifPresent(key -> printer.line("  validator       " + key.hex()));
+        for (PublicKey guilty : block.guilty().orElse(List.of())) {
             printer.line(
-                    "  guilty          " + guilty.asText() + ", proven in this block to have signed conflicting votes");
+                    "  guilty          " + guilty.hex() + ", proven in this block to have signed conflicting votes");
         }
-        printer.line("  transactions    " + block.path("transactions").size());
-        for (JsonNode transaction : block.path("transactions")) {
-            printer.line("    " + transaction.path("id").asText() + "  "
-                    + transaction.path("sender").asText());
+        printer.line("  transactions    " + block.transactions().size());
+        for (TransactionSummary transaction : block.transactions()) {
+            printer.line("    " + transaction.id().hex() + "  " + transaction.sender());
         }
     }
 }

@@ -1,6 +1,5 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.vertx.core.Future;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -11,8 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.kindling.api.link.DiscoveryAnswer.Status;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
@@ -51,12 +52,7 @@ final class CapsuleCheck {
             complaints.add(complaint(capsule, ways, out));
         }
         return new DoctorReport(
-                lines(capsule, doors, ways),
-                ways,
-                complaints,
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("network", capsule.network().hex()));
+                lines(capsule, doors, ways), ways, complaints, new DoctorReport.Figures.OfCapsule(capsule.network()));
     }
 
     private static Complaint complaint(Capsule capsule, List<Way> ways, WayOut out) {
@@ -145,7 +141,7 @@ final class CapsuleCheck {
     }
 
     private static Way pending(String kind, String name) {
-        return new Way(kind, name, "", "", "");
+        return new Way(kind, name, Status.WAITING, "", Optional.empty());
     }
 
     private static Capsule only(Capsule capsule, List<String> trackers, List<Door> doors) {
@@ -156,7 +152,8 @@ final class CapsuleCheck {
         Future<String> outcome = answer.map(spec -> "leads to network " + spec.name())
                 .recover(failure -> Future.succeededFuture(reason(way, failure)));
         String state = Await.result(outcome, "the check did not end");
-        return new Way(way.kind(), way.name(), answer.succeeded() ? Way.WORKS : Way.FAILS, state, "");
+        return new Way(
+                way.kind(), way.name(), answer.succeeded() ? Status.WORKS : Status.FAILS, state, Optional.empty());
     }
 
     private static String reason(Way way, Throwable failure) {

@@ -1,13 +1,12 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.member.AccessRules;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.option.PeerOption;
@@ -62,6 +61,10 @@ public final class CapsuleCommand implements Runnable {
     @Mixin
     private OverwriteOption overwrite;
 
+    private record CapsuleResult(String capsule) {}
+
+    private record ZoneResult(List<String> zone) {}
+
     @Override
     public void run() {
         if (isQr && printer.isJson()) {
@@ -77,11 +80,10 @@ public final class CapsuleCommand implements Runnable {
             printer.message(
                     "wrote " + file + "; to join with it:  kindling peer --join " + ShellWord.of(file) + " --data DIR");
         }
-        String capsule =
-                peer.ask(client -> client.read("/v1/capsule")).path("capsule").asText();
+        String capsule = peer.read(PeerRoutes.CAPSULE).capsule();
         CapsuleArgument.warning(capsule).ifPresent(printer::message);
         if (printer.isJson()) {
-            printer.json(JsonNodeFactory.instance.objectNode().put("capsule", capsule));
+            printer.json(new CapsuleResult(capsule));
             return;
         }
         printer.line(capsule);
@@ -92,13 +94,16 @@ public final class CapsuleCommand implements Runnable {
 
     /** Rationale: members of a private network cannot admit others, and a capsule without invitation leads nowhere. */
     private void requireReadableByAll() {
-        JsonNode rules = peer.ask(client -> client.read("/v1/network")).path("membership");
-        if (rules.path("access").asText().equals("private")) {
+        AccessRules.Access access = peer.read(PeerRoutes.NETWORK)
+                .membership()
+                .map(AccessRules::access)
+                .orElse(AccessRules.Access.OPEN);
+        if (access == AccessRules.Access.PRIVATE) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "this network is private; an administrator invites new members with: kindling invite create");
         }
-        if (rules.path("access").asText().equals("community")) {
+        if (access == AccessRules.Access.COMMUNITY) {
             printer.message(
                     "a capsule lets a peer read this network; to write, it needs an invitation: kindling invite create");
         }
@@ -112,9 +117,7 @@ public final class CapsuleCommand implements Runnable {
                     "this peer knows no peer that accepts connections; start one with --listen at a reachable address, and try again");
         }
         if (printer.isJson()) {
-            ArrayNode shape = JsonNodeFactory.instance.arrayNode();
-            lines.forEach(shape::add);
-            printer.json(JsonNodeFactory.instance.objectNode().set("zone", shape));
+            printer.json(new ZoneResult(lines));
             return;
         }
         lines.forEach(printer::line);
@@ -123,7 +126,7 @@ public final class CapsuleCommand implements Runnable {
     }
 
     private List<String> zone(String domain) {
-        byte[] content = peer.ask(client -> client.readBytes("/v1/capsule/file"));
+        byte[] content = peer.read(PeerRoutes.CAPSULE_FILE);
         try {
             Seed.dns(domain);
             return ZoneFile.lines(domain, IdentityReader.capsuleFile(content));
@@ -136,7 +139,7 @@ public final class CapsuleCommand implements Runnable {
 
     private void write(Path target) {
         overwrite.requireWritable(target);
-        byte[] content = peer.ask(client -> client.readBytes("/v1/capsule/file"));
+        byte[] content = peer.read(PeerRoutes.CAPSULE_FILE);
         try (Draft draft = Draft.beside(target)) {
             Files.write(draft.of(target), content);
             overwrite.publish(draft);

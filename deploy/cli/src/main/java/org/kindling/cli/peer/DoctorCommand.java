@@ -1,17 +1,18 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.api.ApiException;
+import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Slug;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +64,11 @@ public final class DoctorCommand implements Runnable {
         DoctorReport doctorReport =
                 join != null && !isPeerTyped() ? CapsuleCheck.of(join, SeedOption.wayOut(proxy)) : peerCheck();
         if (printer.isJson()) {
-            printer.json(json(doctorReport));
+            printer.json(new Result(
+                    doctorReport.ways(),
+                    doctorReport.complaints(),
+                    doctorReport.complaints().isEmpty(),
+                    doctorReport.figures()));
         } else {
             print(doctorReport, printer);
         }
@@ -94,15 +99,16 @@ public final class DoctorCommand implements Runnable {
     }
 
     private DoctorReport peerCheck() {
-        ObjectNode status = peer.ask(client -> client.read("/v1/status")).deepCopy();
-        status.set("finality", peer.ask(client -> client.read("/v1/finality")));
-        return PeerCheck.of(status, peer.ask(DoctorCommand::isReady));
+        return PeerCheck.of(
+                peer.answer(PeerRoutes.STATUS.at()),
+                peer.read(PeerRoutes.FINALITY),
+                peer.query(DoctorCommand::isReady));
     }
 
-    private static boolean isReady(ApiClient client) throws IOException {
+    private static boolean isReady(PeerClient client) throws IOException {
         try {
-            return client.find("/readyz").isPresent();
-        } catch (ApiException e) {
+            return client.find(PeerRoutes.READY.at()).isPresent();
+        } catch (ProblemException e) {
             if (e.status() == UNAVAILABLE) {
                 return false;
             }
@@ -119,12 +125,17 @@ public final class DoctorCommand implements Runnable {
         printer.table(
                 List.of("source", "name", "standing", "result", "next try"),
                 doctorReport.ways().stream()
-                        .map(way -> List.of(way.kind(), way.name(), way.standing(), way.state(), way.nextTry()))
+                        .map(way -> List.of(
+                                way.kind(),
+                                way.name(),
+                                Slug.of(way.standing()),
+                                way.state(),
+                                way.nextTry().map(Instant::toString).orElse("")))
                         .toList());
         printer.line("");
         if (doctorReport.complaints().isEmpty()) {
             boolean isFailing =
-                    doctorReport.ways().stream().anyMatch(way -> way.standing().equals(DoctorReport.Way.FAILS));
+                    doctorReport.ways().stream().anyMatch(way -> way.standing() == DiscoveryAnswer.Status.FAILS);
             printer.line(isFailing ? "no problems: what fails is not needed now" : "no problems");
         }
         doctorReport.complaints().stream()
@@ -132,28 +143,9 @@ public final class DoctorCommand implements Runnable {
                 .forEach(complaint -> complaint.print(printer));
     }
 
-    private static ObjectNode json(DoctorReport doctorReport) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        ArrayNode ways = answer.putArray("ways");
-        for (DoctorReport.Way way : doctorReport.ways()) {
-            ObjectNode shape = ways.addObject()
-                    .put("kind", way.kind())
-                    .put("name", way.name())
-                    .put("standing", way.standing())
-                    .put("state", way.state())
-                    .put("works", way.works());
-            if (!way.nextTry().isEmpty()) {
-                shape.put("nextTry", way.nextTry());
-            }
-        }
-        ArrayNode complaints = answer.putArray("complaints");
-        for (DoctorReport.Complaint complaint : doctorReport.complaints()) {
-            complaints
-                    .addObject()
-                    .put("reason", Slug.of(complaint.reason()))
-                    .put("words", complaint.words())
-                    .put("remedy", complaint.remedy());
-        }
-        return answer.put("healthy", doctorReport.complaints().isEmpty()).setAll(doctorReport.figures());
-    }
+    private record Result(
+            List<DoctorReport.Way> ways,
+            List<DoctorReport.Complaint> complaints,
+            boolean healthy,
+            @JsonInline DoctorReport.Figures figures) {}
 }

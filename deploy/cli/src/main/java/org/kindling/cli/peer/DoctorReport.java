@@ -1,8 +1,14 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.kindling.api.json.Answer;
+import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.api.link.DiscoveryAnswer.Status;
+import org.kindling.api.status.RepairLog;
 import org.kindling.cli.support.Printer;
+import org.kindling.protocol.identity.NetworkId;
 
 /**
  * Result of a diagnosis.
@@ -10,9 +16,9 @@ import org.kindling.cli.support.Printer;
  * @param lines general information, printed first
  * @param ways all sources of peers
  * @param complaints problems, the most severe first
- * @param figures further members of the JSON output
+ * @param figures further fields of the JSON output
  */
-record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complaints, ObjectNode figures) {
+record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complaints, Figures figures) {
     DoctorReport {
         lines = List.copyOf(lines);
         ways = List.copyOf(ways);
@@ -22,18 +28,26 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
     /**
      * One source of peers.
      *
-     * @param standing as in {@code /v1/discovery}: works, waiting, fails, suspect or off
      * @param state what was tried, and the result
-     * @param nextTry time of the next attempt; may be empty
+     * @param nextTry time of the next attempt
      */
-    record Way(String kind, String name, String standing, String state, String nextTry) {
-        static final String WORKS = "works";
-        static final String FAILS = "fails";
-        static final String SUSPECT = "suspect";
-
-        boolean works() {
-            return standing.equals(WORKS);
+    record Way(String kind, String name, Status standing, String state, boolean works, Optional<Instant> nextTry) {
+        Way(String kind, String name, Status standing, String state, Optional<Instant> nextTry) {
+            this(kind, name, standing, state, standing == Status.WORKS, nextTry);
         }
+    }
+
+    /** What only one kind of diagnosis reports. */
+    sealed interface Figures {
+        /** @param unchecked what a peer of an earlier release does not report; absent if there is nothing */
+        record OfPeer(
+                int links,
+                Answer<DiscoveryAnswer.Independence> independence,
+                Optional<Answer<RepairLog>> repairs,
+                Optional<List<String>> unchecked)
+                implements Figures {}
+
+        record OfCapsule(NetworkId network) implements Figures {}
     }
 
     /**

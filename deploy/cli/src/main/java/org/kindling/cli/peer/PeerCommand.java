@@ -1,20 +1,18 @@
 package org.kindling.cli.peer;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.FolderOption;
 import org.kindling.cli.option.HostPort;
-import org.kindling.cli.option.PeerFolderProbe;
 import org.kindling.cli.option.VerboseOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;
@@ -37,9 +35,12 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.api.route.CapsuleMint;
 import org.kindling.protocol.announce.TrackerUrl;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -175,7 +176,7 @@ public final class PeerCommand implements Runnable {
 
     private void run(PeerOptions locked) {
         Path data = locked.folder();
-        PeerFolderProbe.requireNetwork(locked).ifPresent(production::requireSupported);
+        StartCheck.requireNetwork(locked).ifPresent(production::requireSupported);
         PeerOptions options = production.unlock(locked);
         ApiAddress apiAddress = apiAddress();
         ShutdownSignal.prepareToStart();
@@ -330,6 +331,24 @@ public final class PeerCommand implements Runnable {
                 || !options.seeds().seeds().isEmpty();
     }
 
+    /**
+     * What {@code --json} prints once the peer runs.
+     *
+     * @param endpoint empty if the peer does not listen
+     */
+    private record Started(
+            NodeId node,
+            NetworkId network,
+            String endpoint,
+            String api,
+            Path data,
+            boolean mining,
+            Optional<ProductionOption.Validator> validator,
+            Optional<Path> storedOptions,
+            List<String> trackers,
+            Optional<String> capsule,
+            Optional<StatusAnswer.MissingKey> missingKey) {}
+
     private void announce(RunningPeer peer, List<String> trackersOf) {
         Path data = peer.folder();
         Printer printer = new Printer(spec);
@@ -337,26 +356,23 @@ public final class PeerCommand implements Runnable {
         capsule.flatMap(invitation -> CapsuleArgument.warning(invitation.text()))
                 .ifPresent(printer::message);
         PeerView.OwnValidator status = ownValidator(peer);
-        Optional<JsonObject> missingKey = missingKey(peer);
+        Optional<StatusAnswer.MissingKey> missingKey = missingKey(peer);
         if (isJson) {
-            JsonObject shape = new JsonObject()
-                    .put("node", peer.node().node().hex())
-                    .put("network", peer.node().spec().id().hex())
-                    .put("endpoint", peer.node().isListening() ? peer.endpoint().toString() : "")
-                    .put("api", peer.apiUrl())
-                    .put("data", data.toString())
-                    .put("mining", production.isMining());
-            if (production.isValidating()) {
-                shape.put("validator", production.json(peer.node().spec(), status));
-            }
             StoredOptions stored = new StoredOptions(data);
-            if (stored.exists()) {
-                shape.put("storedOptions", stored.file().toString());
-            }
-            shape.put("trackers", new JsonArray(trackersOf));
-            capsule.ifPresent(invitation -> shape.put("capsule", invitation.text()));
-            missingKey.ifPresent(missing -> shape.put("missingKey", missing));
-            printer.line(shape.encodePrettily());
+            printer.json(new Started(
+                    peer.node().node(),
+                    peer.node().spec().id(),
+                    peer.node().isListening() ? peer.endpoint().toString() : "",
+                    peer.apiUrl(),
+                    data,
+                    production.isMining(),
+                    production.isValidating()
+                            ? Optional.of(production.validator(peer.node().spec(), status))
+                            : Optional.empty(),
+                    stored.exists() ? Optional.of(stored.file()) : Optional.empty(),
+                    trackersOf,
+                    capsule.map(Capsule::text),
+                    missingKey));
             return;
         }
         printer.line("node      " + peer.node().node().hex());
@@ -376,11 +392,15 @@ public final class PeerCommand implements Runnable {
                 invitation -> printer.line((hasMembers ? "read only " : "invite    ") + invitation(invitation)));
     }
 
-    private static Optional<JsonObject> missingKey(RunningPeer peer) {
+    private static Optional<StatusAnswer.MissingKey> missingKey(RunningPeer peer) {
         return peer.node()
                 .absentKey()
-                .flatMap(absent ->
-                        Await.result(peer.node().ask(absent::json), "the peer does not report its validator"));
+                .flatMap(
+                        absent -> Await.result(peer.node().ask(absent::json), "the peer does not report its validator"))
+                .map(key -> new StatusAnswer.MissingKey(
+                        key.getString("words"),
+                        key.getString("remedy"),
+                        Optional.ofNullable(key.getString("key")).map(PublicKey::fromHex)));
     }
 
     private static boolean isPrivate(RunningPeer peer) {

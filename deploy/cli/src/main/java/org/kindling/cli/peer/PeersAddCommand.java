@@ -1,12 +1,15 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.json.Answer;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.link.ConnectError;
+import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.api.link.FailedDial;
+import org.kindling.api.status.InstructionRequest;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitOption;
@@ -35,6 +38,9 @@ import picocli.CommandLine.TypeConversionException;
 final class PeersAddCommand implements Runnable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+    /** Peers of all releases know it, unlike {@code POST /v1/peers}. */
+    private static final String INSTRUCTION = "befriend";
+
     @Mixin
     private Printer printer;
 
@@ -53,32 +59,33 @@ final class PeersAddCommand implements Runnable {
     @Override
     public void run() {
         Instant since = Instant.now();
-        peer.change(token, client -> client.instruct("befriend", Map.of("endpoint", endpoint.toString())));
+        peer.query(
+                token,
+                client -> client.call(
+                        PeerRoutes.INSTRUCT.at(INSTRUCTION), new InstructionRequest(Optional.of(endpoint.toString()))));
         Outcome outcome = outcome(since);
-        if (printer.isJson()) {
-            printer.json(outcome.reason()
-                    .put("instruction", "befriend")
-                    .put("endpoint", endpoint.toString())
-                    .put("state", outcome.state())
-                    .put("detail", outcome.detail()));
-            return;
-        }
-        printer.line("added " + endpoint + "; " + outcome.detail());
+        printer.result(
+                new Result(outcome.failure(), INSTRUCTION, endpoint.toString(), outcome.state(), outcome.detail()),
+                "added " + endpoint + "; " + outcome.detail());
     }
 
-    /**
-     * Result of the first dial.
-     *
-     * @param reason members of the output that say why it failed
-     */
-    private record Outcome(String state, String detail, ObjectNode reason) {
-        static final Outcome OPEN =
-                new Outcome("calling", "no answer yet; 'kindling peers' lists it once it is linked");
-
-        Outcome(String state, String detail) {
-            this(state, detail, JsonNodeFactory.instance.objectNode());
-        }
+    private enum State {
+        CALLING,
+        LINKED,
+        REFUSED
     }
+
+    /** Why a dial has failed, as in {@link FailedDial}. */
+    private record Failure(Optional<String> end, Optional<String> fault, Optional<Answer<ConnectError>> failure) {}
+
+    /** Result of the first dial. */
+    private record Outcome(State state, String detail, Optional<Failure> failure) {
+        static final Outcome OPEN = new Outcome(
+                State.CALLING, "no answer yet; 'kindling peers' lists it once it is linked", Optional.empty());
+    }
+
+    private record Result(
+            @JsonInline Optional<Failure> failure, String instruction, String endpoint, State state, String detail) {}
 
     /** Waits up to three seconds for the result, because a refusal arrives quickly. */
     private Outcome outcome(Instant since) {
@@ -87,29 +94,24 @@ final class PeersAddCommand implements Runnable {
     }
 
     private Optional<Outcome> linked() {
-        JsonNode links = peer.ask(client -> client.read("/v1/peers")).path("peers");
-        for (JsonNode link : links) {
-            if (link.path("remote").asText().equals(endpoint.toString())) {
-                return Optional.of(new Outcome(
-                        "linked", "linked with node " + link.path("node").asText()));
-            }
-        }
-        return Optional.empty();
+        return peer.read(PeerRoutes.PEERS).peers().stream()
+                .filter(link -> link.remote().equals(endpoint.toString()))
+                .findFirst()
+                .map(link -> new Outcome(
+                        State.LINKED, "linked with node " + link.node().hex(), Optional.empty()));
     }
 
     private Optional<Outcome> refusal(Instant since) {
-        JsonNode refusals = peer.ask(client -> client.read("/v1/discovery")).path("refusals");
-        for (JsonNode refusal : refusals) {
-            boolean isOurs = refusal.path("endpoint").asText().equals(endpoint.toString());
-            if (isOurs && !Instant.parse(refusal.path("at").asText()).isBefore(since.minus(TIMEOUT))) {
-                String remedy = refusal.path("remedy").asText();
-                return Optional.of(new Outcome(
-                        "refused",
-                        "not linked yet: " + refusal.path("reason").asText() + (remedy.isEmpty() ? "" : "; " + remedy),
-                        refusal.<ObjectNode>deepCopy().retain("end", "fault", "failure")));
-            }
-        }
-        return Optional.empty();
+        Answer<DiscoveryAnswer> discovery = peer.answer(PeerRoutes.DISCOVERY.at());
+        return discovery.value().refusals().stream()
+                .filter(dial -> dial.endpoint().equals(endpoint.toString())
+                        && !dial.at().isBefore(since.minus(TIMEOUT)))
+                .findFirst()
+                .map(dial -> new Outcome(
+                        State.REFUSED,
+                        "not linked yet: " + dial.reason() + (dial.remedy().isEmpty() ? "" : "; " + dial.remedy()),
+                        Optional.of(new Failure(
+                                dial.end(), dial.fault(), dial.failure().map(discovery::part)))));
     }
 
     /** Parses the address, so that a malformed one is rejected before the peer is queried. */

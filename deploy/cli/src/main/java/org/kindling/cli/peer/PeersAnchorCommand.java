@@ -5,6 +5,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.MempoolAnswer;
+import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
@@ -13,13 +20,14 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.FeeOption;
 import org.kindling.cli.wallet.TransactionSender;
+import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.WalletFile;
-import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.AnchoredRecord;
 import org.kindling.protocol.identity.IdentityReader;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
@@ -67,39 +75,34 @@ final class PeersAnchorCommand implements Runnable {
     public void run() {
         KeyPair key = passphrase.read(wallet);
         JsonNode answer = WalletFile.exclusively(wallet, () -> {
-            Transaction transaction = peer.ask(client -> anchor(client, key));
+            PeerRecord record = peer.query(client -> unpublishedRecord(client, key));
+            Payload payload = new Payload.Inscription(AnchoredRecord.content(record));
+            Transaction transaction = peer.ask(client -> price.sign(price.next(client, key), payload));
             return TransactionSender.send(transaction, peer, token);
         });
         printer.result(answer, answer.path("id").asText());
     }
 
-    private Transaction anchor(ApiClient client, KeyPair key) throws IOException {
+    private PeerRecord unpublishedRecord(PeerClient client, KeyPair key) throws IOException {
         PeerRecord record = record(client);
-        requireNotAnchored(client, key, record);
-        return price.sign(price.next(client, key), new Payload.Inscription(AnchoredRecord.content(record)));
-    }
-
-    private void requireNotAnchored(ApiClient client, KeyPair key, PeerRecord record) throws IOException {
-        String owner = Address.of(key.publicKey())
-                .text(client.read("/v1/network").path("addressPrefix").asText());
-        Optional<String> existing = isAgain
-                ? Optional.empty()
-                : AnchoredRecords.by(client, owner, record.nodeId().hex());
+        String owner = Address.of(key.publicKey()).text(client.network().addressPrefix());
+        Optional<String> existing = isAgain ? Optional.empty() : AnchoredRecords.by(client, owner, record.nodeId());
         if (existing.isPresent()) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "a record of this peer " + existing.get()
                             + "; nothing was sent; to store another one, add --renew");
         }
+        return record;
     }
 
     /** The peer's own record, from its capsule file. */
-    private static PeerRecord record(ApiClient client) throws IOException {
-        String node = client.read("/v1/status").path("node").asText();
+    private static PeerRecord record(PeerClient client) throws IOException {
+        NodeId node = client.status().node();
         try {
-            return IdentityReader.capsuleFile(client.readBytes("/v1/capsule/file")).records().stream()
-                    .filter(record -> record.nodeId().hex().equals(node)
-                            && !record.endpoints().isEmpty())
+            return IdentityReader.capsuleFile(client.call(PeerRoutes.CAPSULE_FILE.at())).records().stream()
+                    .filter(record ->
+                            record.nodeId().equals(node) && !record.endpoints().isEmpty())
                     .findFirst()
                     .orElseThrow(() -> new CommandFailed(
                             ExitCode.REFUSED,
@@ -112,7 +115,6 @@ final class PeersAnchorCommand implements Runnable {
     /** Finds peer records that a wallet has already anchored in the ledger, or that wait for a block. */
     private static final class AnchoredRecords {
         private static final int TRANSACTIONS_MAX = 100;
-        private static final String MEMPOOL = "/v1/mempool?count=" + TRANSACTIONS_MAX;
 
         private AnchoredRecords() {}
 
@@ -120,39 +122,43 @@ final class PeersAnchorCommand implements Runnable {
          * Describes where the newest such record is; empty if there is none among the last 100 transactions.
          *
          * @param owner address that paid for it
-         * @param node the peer's node id in hex
          */
-        static Optional<String> by(ApiClient client, String owner, String node) throws IOException {
-            JsonNode page = client.read(MEMPOOL);
+        static Optional<String> by(PeerClient client, String owner, NodeId node) throws IOException {
+            ApiRoute.Target<Void, MempoolAnswer> mempool =
+                    PeerRoutes.MEMPOOL.at().with("count", TRANSACTIONS_MAX);
+            MempoolAnswer page = client.call(mempool);
             while (true) {
-                for (JsonNode waiting : page.path("transactions")) {
-                    if (waiting.path("sender").asText().equals(owner) && isOf(waiting, node)) {
+                for (TransactionSummary waiting : page.transactions()) {
+                    if (waiting.sender().equals(owner) && isOf(waiting, node)) {
                         return Optional.of("is already waiting for a block");
                     }
                 }
-                if (!page.has("next")) {
+                if (page.next().isEmpty()) {
                     break;
                 }
-                page = client.read(MEMPOOL + "&after=" + page.path("next").asText());
+                page = client.call(mempool.with("after", page.next().get()));
             }
-            JsonNode history = client.read("/v1/accounts/" + owner + "/history?count=" + TRANSACTIONS_MAX);
-            for (JsonNode line : history.path("lines")) {
-                boolean isPaidFor = line.path("sent").asLong() > 0;
-                Optional<JsonNode> transaction =
-                        isPaidFor ? client.find("/v1/txs/" + line.path("id").asText()) : Optional.empty();
-                if (transaction.filter(found -> isOf(found, node)).isPresent()) {
-                    return Optional.of("is already anchored at height "
-                            + line.path("height").asLong());
+            for (HistoryAnswer.Line line : client.call(
+                            PeerRoutes.HISTORY.at(owner).with("count", TRANSACTIONS_MAX))
+                    .lines()) {
+                Optional<TransactionAnswer> paidFor =
+                        line.sent() > 0 ? client.transaction(line.id()) : Optional.empty();
+                if (paidFor.flatMap(TransactionAnswer::transaction)
+                        .filter(found -> isOf(found, node))
+                        .isPresent()) {
+                    return Optional.of("is already anchored at height " + line.height());
                 }
             }
             return Optional.empty();
         }
 
-        private static boolean isOf(JsonNode transaction, String node) {
-            Bytes content = Bytes.wrap(
-                    HexFormat.of().parseHex(transaction.path("recordHex").asText()));
+        private static boolean isOf(TransactionSummary transaction, NodeId node) {
+            if (!(transaction.payload() instanceof PayloadSummary.Inscription inscription)) {
+                return false;
+            }
+            Bytes content = Bytes.wrap(HexFormat.of().parseHex(inscription.recordHex()));
             return AnchoredRecord.in(content)
-                    .filter(record -> record.nodeId().hex().equals(node))
+                    .filter(record -> record.nodeId().equals(node))
                     .isPresent();
         }
     }

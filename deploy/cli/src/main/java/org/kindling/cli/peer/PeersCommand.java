@@ -1,19 +1,25 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.json.Answer;
+import org.kindling.api.link.BanRequest;
+import org.kindling.api.link.BansAnswer;
+import org.kindling.api.link.PeersAnswer;
+import org.kindling.api.status.InstructionAnswer;
+import org.kindling.api.status.InstructionRequest;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Ban;
-import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.identity.Endpoint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -49,21 +55,20 @@ public final class PeersCommand implements Runnable {
             footerHeading = "%nExample:%n",
             footer = "  kindling peers list --data me")
     void list(@Mixin PeerOption peer, @Mixin Printer printer) {
-        JsonNode answer = peer.ask(client -> client.read("/v1/peers"));
+        Answer<PeersAnswer> answer = peer.answer(PeerRoutes.PEERS.at());
         if (printer.isJson()) {
             printer.json(answer);
             return;
         }
-        List<List<String>> rows = new ArrayList<>();
-        for (JsonNode link : answer.path("peers")) {
-            rows.add(List.of(
-                    link.path("node").asText(),
-                    link.path("direction").asText(),
-                    link.path("remote").asText(),
-                    link.path("height").asText(),
-                    link.has("pingMillis") ? link.path("pingMillis").asText() + " ms" : "not yet known",
-                    link.path("agent").asText()));
-        }
+        List<List<String>> rows = answer.value().peers().stream()
+                .map(link -> List.of(
+                        link.node().hex(),
+                        Slug.of(link.direction()),
+                        link.remote(),
+                        Long.toString(link.height()),
+                        link.pingMillis().map(millis -> millis + " ms").orElse("not yet known"),
+                        link.agent()))
+                .toList();
         if (rows.isEmpty()) {
             printer.line("no links yet; 'kindling status' shows what is being tried");
         } else {
@@ -94,8 +99,10 @@ public final class PeersCommand implements Runnable {
                             description = "Address as it was added.")
                     Endpoint endpoint,
             @Mixin Printer output) {
-        JsonNode answer =
-                target.change(token, client -> client.instruct("unfriend", Map.of("endpoint", endpoint.toString())));
+        Answer<InstructionAnswer> answer = target.query(
+                token,
+                client -> client.answer(
+                        PeerRoutes.INSTRUCT.at("unfriend"), new InstructionRequest(Optional.of(endpoint.toString()))));
         output.result(answer, "removed " + endpoint);
     }
 
@@ -136,7 +143,8 @@ public final class PeersCommand implements Runnable {
                     String reason,
             @Mixin Printer output) {
         long seconds = Durations.positive("--for", duration).toSeconds();
-        JsonNode answer = target.change(token, client -> client.ban(subject, seconds, reason));
+        Answer<BansAnswer> answer = target.query(
+                token, client -> client.answer(PeerRoutes.BAN.at(), new BanRequest(subject, seconds, reason)));
         boolean isNode = subject.strip().matches("[0-9a-fA-F]{40}");
         output.result(answer, "banned for " + duration + ": " + (isNode ? "node " : "host ") + subject);
     }
@@ -155,15 +163,15 @@ public final class PeersCommand implements Runnable {
                             description = "Node id, IP address or host name, as 'kindling peers bans' lists it.")
                     String subject,
             @Mixin Printer output) {
-        JsonNode answer = target.change(token, client -> unban(client, subject));
+        Answer<BansAnswer> answer = target.query(token, client -> unban(client, subject));
         output.result(answer, "unbanned: " + subject);
     }
 
     /** Rationale: the API accepts any name, so a misspelt one would seem to be unbanned. */
-    private static JsonNode unban(ApiClient client, String subject) throws IOException {
-        for (JsonNode ban : client.read("/v1/bans").path("bans")) {
-            if (ban.path("whom").asText().equals(normalized(subject))) {
-                return client.unban(subject);
+    private static Answer<BansAnswer> unban(PeerClient client, String subject) throws IOException {
+        for (BansAnswer.Entry ban : client.call(PeerRoutes.BANS.at()).bans()) {
+            if (ban.whom().equals(normalized(subject))) {
+                return client.answer(PeerRoutes.UNBAN.at(subject));
             }
         }
         throw new CommandFailed(
@@ -185,18 +193,14 @@ public final class PeersCommand implements Runnable {
             footerHeading = "%nExample:%n",
             footer = "  kindling peers bans --data me")
     void bans(@Mixin PeerOption target, @Mixin Printer output) {
-        JsonNode answer = target.ask(client -> client.read("/v1/bans"));
+        Answer<BansAnswer> answer = target.answer(PeerRoutes.BANS.at());
         if (output.isJson()) {
             output.json(answer);
             return;
         }
-        List<List<String>> rows = new ArrayList<>();
-        for (JsonNode ban : answer.path("bans")) {
-            rows.add(List.of(
-                    ban.path("whom").asText(),
-                    ban.path("until").asText(),
-                    ban.path("reason").asText()));
-        }
+        List<List<String>> rows = answer.value().bans().stream()
+                .map(ban -> List.of(ban.whom(), ban.until().toString(), ban.reason()))
+                .toList();
         if (rows.isEmpty()) {
             output.line("no bans");
         } else {

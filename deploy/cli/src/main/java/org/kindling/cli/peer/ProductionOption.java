@@ -1,16 +1,15 @@
 package org.kindling.cli.peer;
 
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
@@ -20,6 +19,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.disk.store.SignerFile;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Mixin;
@@ -180,7 +180,7 @@ public final class ProductionOption {
         }
         String line = "validator " + status.key().hex();
         if (!status.stake().isZero()) {
-            return line + "  " + percent(status.share())
+            return line + "  " + Count.percent(status.share())
                     + (rules.membership().isOn() ? " of the votes" : " of the stake")
                     + (status.historyWait() == PeerView.HistoryWait.NONE
                             ? ""
@@ -234,12 +234,19 @@ public final class ProductionOption {
                 : " (its key file belongs to another network, '" + other.name() + "')";
     }
 
-    public JsonObject json(NetworkSpec rules, PeerView.OwnValidator status) {
-        return new JsonObject()
-                .put("key", status.key().hex())
-                .put("address", Address.of(status.key()).text(rules.addressPrefix()))
-                .put("staked", status.stake().units())
-                .put("share", status.share());
+    /**
+     * The validator of a peer, for {@code --json}.
+     *
+     * @param share of all stake
+     */
+    record Validator(PublicKey key, String address, long staked, double share) {}
+
+    Validator validator(NetworkSpec rules, PeerView.OwnValidator status) {
+        return new Validator(
+                status.key(),
+                Address.of(status.key()).text(rules.addressPrefix()),
+                status.stake().units(),
+                status.share());
     }
 
     public boolean isMining() {
@@ -248,9 +255,5 @@ public final class ProductionOption {
 
     public boolean isValidating() {
         return validator != null;
-    }
-
-    public static String percent(double share) {
-        return String.format(Locale.ROOT, "%.1f", 100 * share).replaceFirst("\\.0$", "") + " %";
     }
 }

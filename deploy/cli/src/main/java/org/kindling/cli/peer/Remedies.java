@@ -1,8 +1,8 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.link.ConnectError;
 import org.kindling.cli.peer.DoctorReport.Way;
 
 /**
@@ -27,17 +27,14 @@ record Remedies(
         trackers = List.copyOf(trackers);
     }
 
-    /** @param failures connection failures, as {@code /v1/discovery} has them */
-    static Remedies of(List<Way> ways, List<JsonNode> failures) {
-        List<JsonNode> proxied =
-                failures.stream().filter(failure -> failure.has("proxy")).toList();
+    static Remedies of(List<Way> ways, List<ConnectError> failures) {
+        List<ConnectError> proxied =
+                failures.stream().filter(failure -> failure.proxy().isPresent()).toList();
         Optional<String> proxy =
-                proxied.stream().map(failure -> failure.path("proxy").asText()).findFirst();
+                proxied.stream().flatMap(failure -> failure.proxy().stream()).findFirst();
         boolean isProxied = proxy.isPresent()
-                || failures.stream()
-                        .anyMatch(failure -> failure.path("reason").asText().equals("bypasses-proxy"));
-        boolean isTrouble =
-                proxied.stream().allMatch(failure -> failure.path("host").equals(failure.path("proxy")));
+                || failures.stream().anyMatch(failure -> failure.reason().equals("bypasses-proxy"));
+        boolean isTrouble = proxied.stream().allMatch(failure -> failure.proxy().equals(Optional.of(failure.host())));
         List<String> trackers = ways.stream()
                 .filter(way -> way.kind().equals("tracker") && !way.works())
                 .map(way -> way.name() + " (" + way.state() + ")")

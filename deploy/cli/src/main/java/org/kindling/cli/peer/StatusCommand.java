@@ -1,19 +1,25 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.FinalitySummary;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.json.Answer;
+import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.api.member.RoleName;
+import org.kindling.api.status.OwnMembership;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.protocol.Slug;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,9 +41,6 @@ import picocli.CommandLine.Option;
                     + " link."
         })
 public final class StatusCommand implements Runnable {
-    /** States of finality that are reported with an explanation. */
-    private static final Set<String> UNHEALTHY_FINALITY = Set.of("stalled", "conflict");
-
     /** A block of a peer whose clock is slightly ahead is not reported as a block in the future. */
     private static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(10);
 
@@ -67,151 +70,120 @@ public final class StatusCommand implements Runnable {
         if (mustBeReady) {
             waitOption.until("the peer to be ready", this::missing);
         }
-        JsonNode status = peer.ask(client -> client.read("/v1/status"));
+        Answer<StatusAnswer> status = peer.answer(PeerRoutes.STATUS.at());
         if (printer.isJson()) {
             printer.json(status);
-            return;
+        } else {
+            print(status.value());
         }
-        print(status, printer);
     }
 
     private Optional<String> missing() {
-        peer.ask(client -> client.find("/readyz"));
-        JsonNode status = peer.ask(client -> client.read("/v1/status"));
-        long linksNeeded = links != null ? links : hasSource(status) ? 1 : 0;
-        long linkCount = status.path("links").asLong();
-        return linkCount >= linksNeeded
+        peer.query(client -> client.findAnswer(PeerRoutes.READY.at()));
+        StatusAnswer status = peer.read(PeerRoutes.STATUS);
+        long linksNeeded = links != null ? links : hasSource(status.discovery()) ? 1 : 0;
+        return status.links() >= linksNeeded
                 ? Optional.empty()
-                : Optional.of("it has " + linkCount + " of " + Count.of(linksNeeded, "link")
+                : Optional.of("it has " + status.links() + " of " + Count.of(linksNeeded, "link")
                         + "; 'kindling status' shows what is being tried");
     }
 
-    private static boolean hasSource(JsonNode status) {
-        JsonNode discovery = status.path("discovery");
-        for (JsonNode source : discovery.path("sources")) {
-            if (PeerView.Source.isConfigured(source.path("kind").asText())) {
-                return true;
-            }
-        }
-        return discovery.path("known").asLong() > 0;
+    private static boolean hasSource(DiscoveryAnswer discovery) {
+        return discovery.known() > 0
+                || discovery.sources().stream().anyMatch(source -> PeerView.Source.isConfigured(source.kind()));
     }
 
-    private static void print(JsonNode status, Printer printer) {
-        JsonNode network = status.path("network");
-        JsonNode head = status.path("head");
-        List<String> endpoints = new ArrayList<>();
-        status.path("endpoints").forEach(endpoint -> endpoints.add(endpoint.asText()));
+    private void print(StatusAnswer status) {
         PeerCheck.urgent(status).forEach(complaint -> complaint.print(printer));
-        printer.line("network   " + network.path("name").asText() + "  "
-                + network.path("id").asText());
-        printer.line("node      " + status.path("node").asText()
-                + (endpoints.isEmpty() ? "" : "  at " + String.join(", ", endpoints)));
-        printer.line("height    " + head.path("height").asLong() + "  "
-                + head.path("id").asText());
-        printFinality(status.path("finality"), status.path("membership").has("refusal") && isIsolated(status), printer);
-        printer.line("newest    " + newest(head));
-        JsonNode pause = status.path("pause");
-        if (!pause.isMissingNode()) {
-            printer.line("paused    " + pause.path("words").asText() + "; "
-                    + pause.path("remedy").asText());
-        }
+        printer.line("network   " + status.network().name() + "  "
+                + status.network().id().hex());
+        printer.line("node      " + status.node().hex()
+                + (status.endpoints().isEmpty() ? "" : "  at " + String.join(", ", status.endpoints())));
+        printer.line("height    " + status.head().height() + "  "
+                + status.head().id().hex());
+        printFinality(status.finality(), PeerCheck.isRefused(status) && isIsolated(status));
+        printer.line("newest    " + newest(status.head()));
+        status.pause().ifPresent(pause -> printer.line("paused    " + pause.words() + "; " + pause.remedy()));
         printer.line("chain     " + chain(status));
-        printer.line("producer  " + (status.path("mining").asBoolean() ? "yes" : "no"));
-        printRoles(status, printer);
-        JsonNode load = status.path("load");
-        if (!load.isMissingNode()) {
-            printer.line("load      " + load.path("words").asText());
-        }
-        printer.line("links     " + status.path("links").asInt());
-        JsonNode duplicate = status.path("duplicateNode");
-        if (!duplicate.isMissingNode()) {
-            printer.line("duplicate " + duplicate.path("words").asText() + "; "
-                    + duplicate.path("remedy").asText());
-        }
+        printer.line("producer  " + (status.mining() ? "yes" : "no"));
+        printRoles(status);
+        status.load().ifPresent(load -> printer.line("load      " + load.words()));
+        printer.line("links     " + status.links());
+        status.duplicateNode()
+                .ifPresent(duplicate -> printer.line("duplicate " + duplicate.words() + "; " + duplicate.remedy()));
         if (isIsolated(status)) {
-            printer.line(isolation(status.path("discovery").path("known").asInt()));
+            printer.line(isolation(status.discovery().known()));
         }
-        printer.line("waiting   " + Count.of(status.path("waiting").asLong(), "transaction"));
-        printer.line("storage   " + status.path("storage").asText());
-        JsonNode index = status.path("index");
-        if (!index.path("complete").asBoolean(true)) {
-            printer.line("history   incomplete: " + index.path("words").asText());
-        }
+        printer.line("waiting   " + Count.of(status.waiting(), "transaction"));
+        printer.line("storage   " + status.storage());
+        status.index()
+                .filter(index -> !index.complete())
+                .ifPresent(index ->
+                        printer.line("history   incomplete: " + index.words().orElse("")));
         PeerCheck.repairs(status).forEach(repair -> printer.line("repair    " + PeerCheck.words(repair)));
-        List<List<String>> rows = new ArrayList<>();
-        for (JsonNode source : status.path("discovery").path("sources")) {
-            rows.add(List.of(
-                    source.path("kind").asText(),
-                    source.path("name").asText(),
-                    source.path("state").asText(),
-                    source.path("nextTry").asText("")));
-        }
         printer.line("");
-        printer.table(List.of("source", "name", "state", "next try"), rows);
+        printer.table(
+                List.of("source", "name", "state", "next try"),
+                status.discovery().sources().stream()
+                        .map(source -> List.of(
+                                source.kind(),
+                                source.name(),
+                                source.state(),
+                                source.nextTry().map(Instant::toString).orElse("")))
+                        .toList());
     }
 
-    private static void printRoles(JsonNode status, Printer printer) {
-        JsonNode validator = status.path("validator");
-        if (!validator.isMissingNode()) {
-            printer.line("validator " + validator.path("words").asText() + ", with "
-                    + ProductionOption.percent(validator.path("share").asDouble())
-                    + (status.has("membership") ? " of the votes" : " of the stake"));
-        }
-        JsonNode membership = status.path("membership");
-        if (!membership.isMissingNode()) {
-            printer.line("member    " + membership(membership));
-        }
-        JsonNode exit = status.path("exit");
-        if (!exit.isMissingNode()) {
-            printer.line("validator " + exit.path("words").asText());
-        }
+    private void printRoles(StatusAnswer status) {
+        status.validator()
+                .ifPresent(validator -> printer.line("validator " + validator.words() + ", with "
+                        + Count.percent(validator.share())
+                        + (status.membership().isPresent() ? " of the votes" : " of the stake")));
+        status.membership().ifPresent(membership -> printer.line("member    " + membership(membership)));
+        status.exit().ifPresent(exit -> printer.line("validator " + exit.words()));
     }
 
-    private static String membership(JsonNode membership) {
-        if (membership.has("refusal")) {
-            return "no: " + membership.path("words").asText();
+    private static String membership(OwnMembership membership) {
+        if (membership.refusal().isPresent()) {
+            return "no: " + membership.words().orElse("");
         }
-        String role = membership.path("role").asText();
-        if (!role.equals("none")) {
-            return "yes, as " + role;
+        if (membership.role() != RoleName.NONE) {
+            return "yes, as " + Slug.of(membership.role());
         }
-        if (membership.has("postponed")) {
-            return "not yet: " + membership.path("remedy").asText();
+        if (membership.postponed().isPresent()) {
+            return "not yet: " + membership.remedy().orElse("");
         }
-        if (membership.path("countsAsValidator").asBoolean()) {
+        if (membership.countsAsValidator().orElse(false)) {
             return "through its validator key, as long as the ledger counts that";
         }
-        return membership.path("invited").asBoolean() ? "joining" : "no";
+        return membership.invited() ? "joining" : "no";
     }
 
     /** @param isShutOut whether the peer receives no votes as no member, which says nothing about the validators */
-    private static void printFinality(JsonNode finality, boolean isShutOut, Printer printer) {
-        String state = finality.path("state").asText();
-        JsonNode last = finality.path("final");
+    private void printFinality(FinalitySummary finality, boolean isShutOut) {
+        FinalitySummary.State state = finality.state();
         printer.line("final     "
-                + (state.equals("off")
+                + (state == FinalitySummary.State.OFF
                         ? "none, this network has no validators"
-                        : last.path("height").asLong() + "  "
-                                + last.path("block").asText()));
-        if (UNHEALTHY_FINALITY.contains(state) && !(isShutOut && state.equals("stalled"))) {
-            printer.line(state + ": " + finality.path("words").asText());
+                        : finality.finalised().height() + "  "
+                                + finality.finalised().block().hex()));
+        if (state == FinalitySummary.State.CONFLICT || (state == FinalitySummary.State.STALLED && !isShutOut)) {
+            printer.line(Slug.of(state) + ": " + finality.words());
         }
     }
 
-    private static String newest(JsonNode head) {
-        if (head.path("height").asLong() == 0) {
+    private static String newest(HeadAnswer head) {
+        if (head.height() == 0) {
             return "no block yet";
         }
-        Duration age = Duration.between(Instant.parse(head.path("time").asText()), Instant.now());
+        Duration age = Duration.between(head.time(), Instant.now());
         return age.compareTo(CLOCK_DIFFERENCE.negated()) < 0
                 ? "block " + Durations.approximate(age.negated()) + " in the future"
                 : "block " + Durations.approximate(age.isNegative() ? Duration.ZERO : age) + " old";
     }
 
-    private static String chain(JsonNode status) {
-        JsonNode sync = status.path("sync");
-        if (!sync.path("caughtUp").asBoolean()) {
-            return "synchronising to " + sync.path("target").asLong();
+    private static String chain(StatusAnswer status) {
+        if (!status.sync().caughtUp()) {
+            return "synchronising to " + status.sync().target();
         }
         return isIsolated(status) ? "no peer to compare it with" : "caught up";
     }
@@ -221,7 +193,7 @@ public final class StatusCommand implements Runnable {
                 + ", so its chain may be outdated, and other peers do not receive the transactions submitted here";
     }
 
-    private static boolean isIsolated(JsonNode status) {
-        return status.path("links").asInt() == 0;
+    private static boolean isIsolated(StatusAnswer status) {
+        return status.links() == 0;
     }
 }

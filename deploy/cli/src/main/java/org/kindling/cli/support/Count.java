@@ -12,6 +12,12 @@ public final class Count {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
+    /** A share of 1 with at most one decimal: {@code 25 %}, {@code 33.3 %}. */
+    public static String percent(double share) {
+        long tenths = Math.round(1000 * share);
+        return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " %";
+    }
+
     /** 0 or more. */
     public static final class FromZero implements ITypeConverter<Long> {
         @Override

@@ -1,6 +1,10 @@
 package org.kindling.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.kindling.api.chain.Assessment;
+import org.kindling.api.chain.Confirmation;
+import org.kindling.api.ledger.BlockAnswer;
+import org.kindling.protocol.Slug;
 
 /** Describes the assurance of a block or a transaction in words, from the fields that the API of a peer reports. */
 public final class StatusText {
@@ -16,8 +20,21 @@ public final class StatusText {
                 : status + ", in no block yet";
     }
 
-    public static String ofBlock(JsonNode block) {
-        return block.has("status") ? block.path("status").asText() + ", " + details(block) : "not on the best chain";
+    public static String ofBlock(BlockAnswer block) {
+        return block.assessment()
+                .map(assessment -> Slug.of(assessment.status()) + ", " + details(assessment))
+                .orElse("not on the best chain");
+    }
+
+    private static String details(Assessment assessment) {
+        String backing = assessment
+                .backing()
+                .map(share -> ", backed by " + (int) (share * PERCENT) + " % of the votes")
+                .orElse("");
+        String contradicted = assessment.status() == Confirmation.CONFLICT
+                ? "; a conflicting checkpoint is final, see 'kindling status'"
+                : "";
+        return assessment.depth() + " deep" + backing + contradicted;
     }
 
     private static String details(JsonNode item) {

@@ -5,17 +5,19 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.json.Answer;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.PeerFolderProbe;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.client.http.RouteClient;
+import org.kindling.client.http.ServerKind;
 import org.kindling.files.FileFailure;
 import org.kindling.files.FolderLock;
 import org.kindling.files.TextFile;
-import org.kindling.peer.shell.api.ApiException;
-import org.kindling.peer.shell.api.JsonClient;
 import org.kindling.tracker.gate.HostNames;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,9 +28,6 @@ import picocli.CommandLine.Spec;
  * and token.
  */
 public final class TrackerAdminOption {
-    private static final JsonClient.Whom TRACKER = new JsonClient.Whom(
-            "tracker", "is it running? 'kindling tracker --data DIR' prints the address of its admin API");
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
@@ -50,29 +49,32 @@ public final class TrackerAdminOption {
     /** Content of that file, which may be a descriptor that can be read only once. */
     private @Nullable String token;
 
-    /** A query to the admin API of a tracker. */
-    public interface Question<T> {
-        public T ask(JsonClient client) throws IOException;
+    /** Requests to the admin API of a tracker. */
+    interface Query<T> {
+        T run(RouteClient client) throws IOException;
     }
 
-    /** Queries the tracker, and converts errors to messages and exit codes. */
-    public <T> T ask(Question<T> question) {
+    /** Runs requests, and converts their errors to messages and exit codes. */
+    <T> T query(Query<T> query) {
         try {
-            return question.ask(client());
-        } catch (ApiException e) {
-            throw new CommandFailed(CommandFailed.exitCode(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
+            return query.run(client());
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.NOT_READY, String.valueOf(e.getMessage()), e);
+            throw CommandFailed.ofRequest(e);
         }
     }
 
-    private JsonClient client() {
+    /** The answer of a route without a body, with its JSON. */
+    <A> Answer<A> answer(ApiRoute.Target<Void, A> target) {
+        return query(client -> client.answer(target));
+    }
+
+    private RouteClient client() {
         boolean isByAddress = isTyped("--admin") || (data == null && admin != null);
         if (isTyped("--data") && isTyped("--admin")) {
             throw new CommandFailed(ExitCode.USAGE, "--data and --admin both name a tracker; leave one of them out");
         }
         if (isByAddress) {
-            return new JsonClient(url(String.valueOf(admin)), token(), TRACKER);
+            return new RouteClient(url(String.valueOf(admin)), token(), ServerKind.TRACKER);
         }
         if (data == null) {
             throw new CommandFailed(
@@ -87,7 +89,7 @@ public final class TrackerAdminOption {
                 .toLowerCase(Locale.ROOT);
         requireRunning(data);
         String url = read(data, TrackerAdministration.URL_FILE, "the tracker is still starting; try again");
-        return new JsonClient(url, stored, TRACKER);
+        return new RouteClient(url, stored, ServerKind.TRACKER);
     }
 
     /**

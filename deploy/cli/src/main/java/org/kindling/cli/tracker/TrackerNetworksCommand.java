@@ -1,11 +1,14 @@
 package org.kindling.cli.tracker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import org.kindling.api.TrackerRoutes;
+import org.kindling.api.json.Answer;
+import org.kindling.api.tracker.DroppedLeasesAnswer;
+import org.kindling.api.tracker.ModeAnswer;
+import org.kindling.api.tracker.ModeRequest;
+import org.kindling.api.tracker.ServedNetworksAnswer;
+import org.kindling.api.tracker.TrackerMode;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.identity.NetworkId;
 import picocli.CommandLine.Command;
@@ -38,21 +41,21 @@ final class TrackerNetworksCommand implements Runnable {
 
     @Override
     public void run() {
-        JsonNode answer = tracker.ask(client -> client.readAsOwner("/v1/networks"));
+        Answer<ServedNetworksAnswer> answer = tracker.answer(TrackerRoutes.ADMIN_NETWORKS.at());
         if (printer.isJson()) {
             printer.json(answer);
             return;
         }
-        printer.line(describe(answer));
-        List<List<String>> rows = new ArrayList<>();
-        for (JsonNode network : answer.path("networks")) {
-            rows.add(List.of(
-                    network.path("network").asText(),
-                    network.path("isListed").asBoolean() ? "yes" : "no",
-                    network.path("peers").asText(),
-                    network.path("barePeers").asText(),
-                    network.path("announces").asText()));
-        }
+        ServedNetworksAnswer served = answer.value();
+        printer.line(describe(served.mode(), served.listed()));
+        List<List<String>> rows = served.networks().stream()
+                .map(network -> List.of(
+                        network.network().hex(),
+                        network.isListed() ? "yes" : "no",
+                        Integer.toString(network.peers()),
+                        Integer.toString(network.barePeers()),
+                        Long.toString(network.announces())))
+                .toList();
         if (rows.isEmpty()) {
             printer.line("no peer has announced, and the whitelist is empty");
         } else {
@@ -81,11 +84,11 @@ final class TrackerNetworksCommand implements Runnable {
                     List<String> networks,
             @Mixin Printer output) {
         List<NetworkId> ids = networks.stream().map(NetworkName::id).toList();
-        JsonNode answer = MissingNode.getInstance();
+        List<Answer<ModeAnswer>> answers = new ArrayList<>();
         for (NetworkId network : ids) {
-            answer = admin.ask(client -> client.change("PUT", "/v1/networks/" + network.hex(), Map.of()));
+            answers.add(admin.answer(TrackerRoutes.ADMIN_ADD.at(network.hex())));
         }
-        output.result(answer, describe(answer));
+        print(answers.get(answers.size() - 1), output);
     }
 
     @Command(
@@ -103,8 +106,7 @@ final class TrackerNetworksCommand implements Runnable {
                     String network,
             @Mixin Printer output) {
         String id = NetworkName.id(network).hex();
-        JsonNode answer = admin.ask(client -> client.delete("/v1/networks/" + id));
-        output.result(answer, describe(answer));
+        print(admin.answer(TrackerRoutes.ADMIN_REMOVE.at(id)), output);
     }
 
     @Command(
@@ -122,11 +124,11 @@ final class TrackerNetworksCommand implements Runnable {
                     String network,
             @Mixin Printer output) {
         String id = NetworkName.id(network).hex();
-        JsonNode answer = admin.ask(client -> client.delete("/v1/networks/" + id + "/leases"));
+        Answer<DroppedLeasesAnswer> answer = admin.answer(TrackerRoutes.ADMIN_DROP.at(id));
         output.result(
                 answer,
-                "removed " + answer.path("droppedPeers").asText() + " peers and "
-                        + answer.path("droppedBarePeers").asText() + " BitTorrent peers");
+                "removed " + answer.value().droppedPeers() + " peers and "
+                        + answer.value().droppedBarePeers() + " BitTorrent peers");
     }
 
     @Command(
@@ -149,18 +151,20 @@ final class TrackerNetworksCommand implements Runnable {
                                     "${COMPLETION-CANDIDATES}: serve every network, or only those on the whitelist.")
                     Mode mode,
             @Mixin Printer output) {
-        String word = mode.name().toLowerCase(Locale.ROOT);
-        JsonNode answer = admin.ask(client -> client.change("PUT", "/v1/mode", Map.of("mode", word)));
-        output.result(answer, describe(answer));
+        ModeRequest request = new ModeRequest(mode == Mode.OPEN ? TrackerMode.OPEN : TrackerMode.WHITELIST);
+        print(admin.query(client -> client.answer(TrackerRoutes.ADMIN_MODE.at(), request)), output);
     }
 
-    private static String describe(JsonNode answer) {
-        int listed = answer.path("listed").asInt();
-        if (!answer.path("mode").asText().equals("open") && listed == 0) {
+    private static void print(Answer<ModeAnswer> answer, Printer output) {
+        output.result(answer, describe(answer.value().mode(), answer.value().listed()));
+    }
+
+    private static String describe(TrackerMode mode, int listed) {
+        if (mode != TrackerMode.OPEN && listed == 0) {
             return "whitelist: no network is served, because the whitelist is empty; add one with 'kindling tracker networks add'";
         }
         String list = listed + (listed == 1 ? " network is" : " networks are") + " on the whitelist";
-        return answer.path("mode").asText().equals("open")
+        return mode == TrackerMode.OPEN
                 ? "open: every network is served; " + list
                         + ", which takes effect with 'kindling tracker networks mode whitelist'"
                 : "whitelist: only listed networks are served; " + list;

@@ -2,11 +2,12 @@ package org.kindling.cli.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.kindling.api.chain.FinalityAnswer;
+import org.kindling.api.json.Json;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.cli.SampleJson;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
 
@@ -20,25 +21,24 @@ class PeerCheckTest {
                     + "'peers':10,'survival':{'own':0.999,'ownByGroup':0.5,'network':1.0}}}}";
 
     @Test
-    void olderPeerIsNotCalledHealthyInWhatItDoesNotReport() throws JsonProcessingException {
-        DoctorReport older = PeerCheck.of(status(FIT), true);
-        DoctorReport later = PeerCheck.of(status("{'index':{'complete':true}," + FIT.substring(1)), true);
+    void olderPeerIsNotCalledHealthyInWhatItDoesNotReport() {
+        DoctorReport older = check(FIT, true);
+        DoctorReport later = check("{'index':{'complete':true}," + FIT.substring(1), true);
 
         assertThat(older.lines()).anyMatch(line -> line.startsWith("not checked"));
-        assertThat(older.figures().path("unchecked")).hasSize(3);
+        assertThat(Json.write(older.figures())).contains("\"unchecked\":[\"index\",\"repairs\",\"load\"]");
         assertThat(later.lines()).noneMatch(line -> line.startsWith("not checked"));
     }
 
     @Test
-    void noChanceOfSurvivalIsClaimedForASingleOtherPeer() throws JsonProcessingException {
-        assertThat(PeerCheck.of(status(FIT.replace("'peers':10", "'peers':2")), true)
-                        .lines())
+    void noChanceOfSurvivalIsClaimedForASingleOtherPeer() {
+        assertThat(check(FIT.replace("'peers':10", "'peers':2"), true).lines())
                 .noneMatch(line -> line.contains("80 %"));
     }
 
     @Test
-    void nothingAilsAPeerWithLinksThoughItsTrackerIsGone() throws JsonProcessingException {
-        DoctorReport doctorReport = PeerCheck.of(status(FIT), true);
+    void nothingAilsAPeerWithLinksThoughItsTrackerIsGone() {
+        DoctorReport doctorReport = check(FIT, true);
 
         assertThat(doctorReport.complaints()).isEmpty();
         assertThat(doctorReport.lines())
@@ -48,25 +48,24 @@ class PeerCheckTest {
     }
 
     @Test
-    void aPeerThatKnowsNobodyIsToldHowToGetAWayIn() throws JsonProcessingException {
+    void aPeerThatKnowsNobodyIsToldHowToGetAWayIn() {
         DoctorReport doctorReport =
-                PeerCheck.of(status(FIT.replace("'links':4", "'links':0").replace("'known':9", "'known':0")), false);
+                check(FIT.replace("'links':4", "'links':0").replace("'known':9", "'known':0"), false);
 
         assertThat(doctorReport.complaints()).extracting(Complaint::words).containsExactly("it knows no other peer");
         assertThat(doctorReport.complaints().get(0).remedy()).contains("--join");
     }
 
     @Test
-    void whoIsAloneIsAdvisedByWhatItWasGiven() throws JsonProcessingException {
+    void whoIsAloneIsAdvisedByWhatItWasGiven() {
         String alone = FIT.replace("'links':4", "'links':0");
-        String stalled = alone.replace("'storage'", "'finality':{'state':'stalled','words':'?'},'storage'");
         String first = alone.replace("'known':9", "'known':0").replace("'standing':'fails'", "'standing':'works'");
         String untracked = alone.replace("'kind':'tracker'", "'kind':'peer-exchange'");
         String near =
                 untracked.replace("'known':9", "'known':0").replace("'kind':'address-book'", "'kind':'local-network'");
 
-        assertThat(List.of(stalled, first, untracked, near))
-                .map(json -> PeerCheck.of(status(json), false).complaints())
+        assertThat(List.of(alone, first, untracked, near))
+                .map(json -> check(json, "{'state':'stalled'}", false).complaints())
                 .satisfiesExactly(
                         lone -> assertThat(lone).hasSize(1),
                         founder -> assertThat(founder.get(0).remedy()).contains("if it is the first, invite others"),
@@ -75,13 +74,11 @@ class PeerCheckTest {
     }
 
     @Test
-    void thatNothingBecomesFinalIsAComplaintThatNamesWhoIsAway() throws JsonProcessingException {
-        String stalled = FIT.replace(
-                "'storage'",
-                "'finality':{'state':'stalled','words':'nothing above block 7 is final yet','validators':["
-                        + "{'address':'kd1here','votedLately':true},{'address':'kd1away','votedLately':false}]},'storage'");
+    void thatNothingBecomesFinalIsAComplaintThatNamesWhoIsAway() {
+        String stalled = "{'state':'stalled','words':'nothing above block 7 is final yet','validators':["
+                + "{'address':'kd1here','votedLately':true},{'address':'kd1away','votedLately':false}]}";
 
-        assertThat(PeerCheck.of(status(stalled), true).complaints())
+        assertThat(check(FIT, stalled, true).complaints())
                 .containsExactly(new Complaint(
                         Reason.FINALITY_STALLED,
                         "nothing above block 7 is final yet",
@@ -89,51 +86,51 @@ class PeerCheckTest {
     }
 
     @Test
-    void thatItsValidatorKeepsSilentIsAComplaint() throws JsonProcessingException {
+    void thatItsValidatorKeepsSilentIsAComplaint() {
         String silent = FIT.replace(
                 "'storage'",
                 "'validator':{'votes':false,'words':'does not vote: it has a twin','remedy':'--take-over'},'storage'");
 
-        assertThat(PeerCheck.of(status(silent), true).complaints())
+        assertThat(check(silent, true).complaints())
                 .containsExactly(
                         new Complaint(Reason.NOT_VOTING, "its validator does not vote: it has a twin", "--take-over"));
     }
 
     @Test
-    void aBlockInTheFutureIsTheOnlyReasonGivenForAPause() throws JsonProcessingException {
+    void aBlockInTheFutureIsTheOnlyReasonGivenForAPause() {
         String paused =
                 FIT.replace("'storage'", "'pause':{'words':'a block is in the future','remedy':'wait'},'storage'");
 
-        assertThat(PeerCheck.of(status(paused), false).complaints())
+        assertThat(check(paused, false).complaints())
                 .containsExactly(new Complaint(Reason.CHAIN_PAUSED, "a block is in the future", "wait"));
     }
 
     @Test
-    void thatItCannotKeepUpIsAComplaintWithAdvice() throws JsonProcessingException {
+    void thatItCannotKeepUpIsAComplaintWithAdvice() {
         String fast = FIT.replace("'storage'", "'load':{'keepsUp':true,'words':'keeps up'},'storage'");
         String slow = FIT.replace(
                 "'storage'", "'load':{'keepsUp':false,'words':'cannot keep up','remedy':'longer slots'},'storage'");
 
-        assertThat(PeerCheck.of(status(fast), true).complaints()).isEmpty();
-        assertThat(PeerCheck.of(status(slow), true).complaints())
+        assertThat(check(fast, true).complaints()).isEmpty();
+        assertThat(check(slow, true).complaints())
                 .containsExactly(new Complaint(Reason.OVERLOADED, "it cannot keep up", "longer slots"));
     }
 
     @Test
-    void howLongALeavingValidatorIsNeededIsToldAndNoComplaint() throws JsonProcessingException {
+    void howLongALeavingValidatorIsNeededIsToldAndNoComplaint() {
         String leaving = FIT.replace("'storage'", "'exit':{'state':'needed','words':'is needed for 8 s'},'storage'");
 
-        DoctorReport doctorReport = PeerCheck.of(status(leaving), true);
+        DoctorReport doctorReport = check(leaving, true);
 
         assertThat(doctorReport.lines()).contains("validator         is needed for 8 s");
         assertThat(doctorReport.complaints()).isEmpty();
     }
 
     @Test
-    void aTrackerThatLiesIsNamed() throws JsonProcessingException {
+    void aTrackerThatLiesIsNamed() {
         String ill = FIT.replace("'standing':'fails','state':'silent", "'standing':'suspect','state':'it hides 3 of 5");
 
-        DoctorReport doctorReport = PeerCheck.of(status(ill), true);
+        DoctorReport doctorReport = check(ill, true);
 
         assertThat(doctorReport.complaints()).hasSize(1);
         assertThat(doctorReport.complaints().get(0).words()).contains("http://t");
@@ -142,14 +139,14 @@ class PeerCheckTest {
     }
 
     @Test
-    void aStaleTipAndAPeerNobodyCanCallAreComplaintsButNotWhileItIsTooEarlyToTell() throws JsonProcessingException {
+    void aStaleTipAndAPeerNobodyCanCallAreComplaintsButNotWhileItIsTooEarlyToTell() {
         String early = FIT.replace(
                 "'sources':[",
                 "'sources':[{'kind':'stale-tip','name':'x','standing':'waiting','state':'no block since noon'},"
                         + "{'kind':'reachability','name':'y','standing':'waiting','state':'open port 7000'},");
 
-        assertThat(PeerCheck.of(status(early), true).complaints()).isEmpty();
-        assertThat(PeerCheck.of(status(early.replace("waiting", "fails")), true).complaints())
+        assertThat(check(early, true).complaints()).isEmpty();
+        assertThat(check(early.replace("waiting", "fails"), true).complaints())
                 .extracting(Complaint::remedy)
                 .satisfiesExactly(
                         stale -> assertThat(stale).contains("no block since noon"),
@@ -157,22 +154,22 @@ class PeerCheckTest {
     }
 
     @Test
-    void theAdviceIsAboutTheTrackerThatWasNamed() throws JsonProcessingException {
+    void theAdviceIsAboutTheTrackerThatWasNamed() {
         String lost = FIT.replace("'links':4", "'links':0").replace("'known':9", "'known':0");
         String wrong = lost.replace("silent: connection refused", "answered with HTTP status 404, as no tracker does");
 
-        assertThat(PeerCheck.of(status(wrong), false).complaints().get(0).remedy())
+        assertThat(check(wrong, false).complaints().get(0).remedy())
                 .contains("the tracker http://t", "404", "check its URL");
     }
 
     @Test
-    void nobodyBehindAProxyIsToldToShowHimself() throws JsonProcessingException {
+    void nobodyBehindAProxyIsToldToShowHimself() {
         String hidden = FIT.replace("'links':4", "'links':0")
                 .replace("'known':9", "'known':0")
                 .replace("'203.0.113.7:7000'", "")
                 .replace("'silent: connection refused'", "'silent: ?'," + failure("unreachable", "127.0.0.1:9050"));
 
-        List<Complaint> complaints = PeerCheck.of(status(hidden), false).complaints();
+        List<Complaint> complaints = check(hidden, false).complaints();
 
         assertThat(complaints.get(0).remedy()).contains("the proxy 127.0.0.1:9050 does not answer");
         assertThat(complaints)
@@ -181,23 +178,23 @@ class PeerCheckTest {
     }
 
     @Test
-    void aTargetThatTheProxyCannotReachIsNotBlamedOnTheProxy() throws JsonProcessingException {
+    void aTargetThatTheProxyCannotReachIsNotBlamedOnTheProxy() {
         String lost = FIT.replace("'links':4", "'links':0")
                 .replace(
                         "'silent: connection refused'",
                         "'silent: ?'," + failure("proxy-refused", "tracker.example:80"));
 
-        assertThat(PeerCheck.of(status(lost), false).complaints().get(0).remedy())
+        assertThat(check(lost, false).complaints().get(0).remedy())
                 .contains("the tracker http://t")
                 .doesNotContain("the proxy");
     }
 
     @Test
-    void aProxyThatNoPeerIsReachedThroughIsReportedWithoutATracker() throws JsonProcessingException {
+    void aProxyThatNoPeerIsReachedThroughIsReportedWithoutATracker() {
         String lost = FIT.replace("'links':4", "'links':0")
                 .replace("'sources':", "'refusals':[{" + failure("unknown-host", "127.0.0.1:9050") + "}],'sources':");
 
-        assertThat(PeerCheck.of(status(lost), false).complaints().get(0).remedy())
+        assertThat(check(lost, false).complaints().get(0).remedy())
                 .contains("the proxy 127.0.0.1:9050 does not answer");
     }
 
@@ -206,14 +203,14 @@ class PeerCheckTest {
     }
 
     @Test
-    void theWorstComesFirst() throws JsonProcessingException {
+    void theWorstComesFirst() {
         String ill = FIT.replace(
                         "'fine'",
                         "'refuses to write','storageFailure':{'reason':'disk-full','words':'no space','remedy':'free some'}")
                 .replace("'links':4", "'links':0")
                 .replace("'203.0.113.7:7000'", "");
 
-        assertThat(PeerCheck.of(status(ill), false).complaints())
+        assertThat(check(ill, false).complaints())
                 .extracting(Complaint::words)
                 .containsExactly(
                         "its disk refuses writes: no space",
@@ -221,7 +218,14 @@ class PeerCheckTest {
                         "it advertises no address, so other peers cannot dial it");
     }
 
-    private static JsonNode status(String json) throws JsonProcessingException {
-        return new ObjectMapper().readTree(json.replace('\'', '"'));
+    private static DoctorReport check(String json, boolean isReady) {
+        return check(json, "{}", isReady);
+    }
+
+    private static DoctorReport check(String status, String finality, boolean isReady) {
+        return PeerCheck.of(
+                SampleJson.answer(status, StatusAnswer.class),
+                SampleJson.answer(finality, FinalityAnswer.class).value(),
+                isReady);
     }
 }

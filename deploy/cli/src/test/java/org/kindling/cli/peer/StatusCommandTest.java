@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.CannedResponses;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.SampleJson;
 import org.kindling.cli.support.ExitCode;
 
 /** Output of {@code kindling status}, and the conditions of {@code --ready}. */
@@ -33,7 +35,9 @@ final class StatusCommandTest {
                 CannedResponses works = peer(1, 3, BOOK, "works");
                 CannedResponses stalled = peer(1, 3, BOOK, "stalled")) {
             assertThat(status(off).out()).containsPattern("final +none, this network has no validators");
-            assertThat(status(works).out()).containsPattern("final +8  ab\n").doesNotContain("it is works");
+            assertThat(status(works).out())
+                    .containsPattern("final +8  (ab){32}\n")
+                    .doesNotContain("it is works");
             assertThat(status(stalled).out()).contains("stalled: it is stalled");
         }
     }
@@ -88,11 +92,14 @@ final class StatusCommandTest {
         answers.put("/readyz", "{\"status\":\"ready\"}");
         answers.put(
                 "/v1/status",
-                "{\"links\":" + links + ",\"mining\":true,\"head\":{\"height\":9,\"time\":\""
-                        + Instant.now().minusSeconds(400) + "\"},\"finality\":{\"state\":\"" + finality
-                        + "\",\"words\":\"it is " + finality
-                        + "\",\"final\":{\"height\":8,\"block\":\"ab\"}},\"sync\":{\"caughtUp\":true},\"discovery\":{\"known\":"
-                        + known + ",\"sources\":[" + source + "]}}");
+                SampleJson.text(
+                        "{\"links\":" + links + ",\"mining\":true,\"head\":{\"height\":9,\"time\":\""
+                                + Instant.now().minusSeconds(400) + "\"},\"finality\":{\"state\":\"" + finality
+                                + "\",\"words\":\"it is " + finality
+                                + "\",\"final\":{\"height\":8,\"block\":\"" + "ab".repeat(32)
+                                + "\"}},\"sync\":{\"caughtUp\":true},\"discovery\":{\"known\":"
+                                + known + ",\"sources\":[" + source + "]}}",
+                        StatusAnswer.class));
         return new CannedResponses(answers);
     }
 }

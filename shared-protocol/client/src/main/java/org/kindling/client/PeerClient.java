@@ -26,6 +26,7 @@ import org.kindling.client.http.EventReader;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.ServerKind;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -102,6 +103,11 @@ public final class PeerClient extends RouteClient {
     /** @param address in bech32m, such as {@code kd1…} */
     public AccountAnswer account(String address) throws IOException {
         return call(PeerRoutes.ACCOUNT.at(address));
+    }
+
+    /** As {@link #account(String)}; asks for the address prefix of the network first. */
+    public AccountAnswer account(Address address) throws IOException {
+        return account(address.text(network().addressPrefix()));
     }
 
     /** Submits a transaction once; when this returns, it is on the peer's disk and being sent. */

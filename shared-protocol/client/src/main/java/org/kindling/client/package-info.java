@@ -1,4 +1,7 @@
-/** Clients of a peer: {@link org.kindling.client.PeerClient} has a method for each route. */
+/**
+ * Clients of a peer. {@link org.kindling.client.KindlingClient} pays, notarises and waits; {@link
+ * org.kindling.client.PeerClient} calls single routes.
+ */
 @NullMarked
 package org.kindling.client;
 

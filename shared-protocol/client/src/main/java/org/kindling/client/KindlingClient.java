@@ -1,0 +1,267 @@
+package org.kindling.client;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.files.FileHash;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * Pays, notarises and reads the ledger through one peer. It chooses nonce, fee and expiry, and signs in this process.
+ *
+ * <p>Immutable and thread-safe, with nothing to close. While the peer is busy or does not answer, a call tries again
+ * for {@link #withRetryTimeout a time}, and never signs a second transaction. If a method that sends throws anything
+ * but an {@link OutcomeUnknownException}, the peer has not accepted the transaction.
+ */
+public final class KindlingClient {
+    /** The default of {@link #withFeeMax}, in units. */
+    public static final long FEE_MAX = 1_000;
+
+    private static final Duration VALID_FOR = Duration.ofDays(7);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
+
+    private final PeerClient peer;
+    private final NetworkAnswer network;
+    private final long feeMax;
+    private final Duration validFor;
+    private final Duration retryTimeout;
+
+    private KindlingClient(
+            PeerClient peer, NetworkAnswer network, long feeMax, Duration validFor, Duration retryTimeout) {
+        this.peer = peer;
+        this.network = network;
+        this.feeMax = feeMax;
+        this.validFor = validFor;
+        this.retryTimeout = retryTimeout;
+    }
+
+    /** Connects to the running peer with this data directory, and follows it to another port after a restart. */
+    public static KindlingClient connect(Path dataDirectory) throws IOException {
+        return connect(PeerClient.of(dataDirectory));
+    }
+
+    /**
+     * @param url such as {@code http://127.0.0.1:8080}
+     * @param token the content of {@code api.token} in the peer's data directory; empty for reading
+     */
+    public static KindlingClient connect(String url, String token) throws IOException {
+        return connect(PeerClient.of(url, token));
+    }
+
+    /** Asks the peer for its network, once; fails at once if it does not answer. */
+    public static KindlingClient connect(PeerClient peer) throws IOException {
+        return new KindlingClient(peer, peer.network(), FEE_MAX, VALID_FOR, RETRY_TIMEOUT);
+    }
+
+    /** A client that pays at most this fee for a transaction; the network sets the fee. */
+    public KindlingClient withFeeMax(long units) {
+        Check.argument(units >= 0 && units <= Amount.MAX_UNITS, "%s units are no fee", units);
+        return new KindlingClient(peer, network, units, validFor, retryTimeout);
+    }
+
+    /** A client whose transactions expire if they are in no block after this time; the default is seven days. */
+    public KindlingClient withValidity(Duration time) {
+        Check.argument(!time.isNegative() && !time.isZero(), "a validity is positive, not %s", time);
+        return new KindlingClient(peer, network, feeMax, time, retryTimeout);
+    }
+
+    /** A client that repeats a request for this time; the default is 30 seconds. */
+    public KindlingClient withRetryTimeout(Duration time) {
+        return new KindlingClient(peer, network, feeMax, validFor, time);
+    }
+
+    /** The client of all other routes. */
+    public PeerClient peer() {
+        return peer;
+    }
+
+    /** The rules of the network, as they were when the client connected. */
+    public NetworkAnswer network() {
+        return network;
+    }
+
+    /** The address of a wallet in this network, such as {@code kd1…}. */
+    public String address(Wallet wallet) {
+        return wallet.address().text(network.addressPrefix());
+    }
+
+    /**
+     * Pays units to an address.
+     *
+     * @throws IllegalArgumentException if the address is mistyped or of another network, or the units are not positive
+     */
+    public Receipt pay(Wallet from, String to, long units) throws IOException {
+        return send(from, Payload.Transfer.to(parse(to), Amount.of(units)));
+    }
+
+    /**
+     * As {@link #pay(Wallet, String, long)}, and says what for. A second transaction, with its own fee, stores that.
+     *
+     * @param reference one line of at most 140 characters; public and permanent
+     */
+    public Receipt pay(Wallet from, String to, long units, String reference) throws IOException {
+        return send(from, Payload.Transfer.to(parse(to), Amount.of(units)), Optional.of(reference));
+    }
+
+    /** Stores the SHA-256 hash of a file, which proves later that the file existed. The file stays here. */
+    public Receipt notarise(Wallet wallet, Path file) throws IOException {
+        return notarise(wallet, FileHash.sha256(file));
+    }
+
+    /** Stores the hash of a document. */
+    public Receipt notarise(Wallet wallet, Hash document) throws IOException {
+        return send(wallet, new Payload.Notarisation(document));
+    }
+
+    /** Signs and submits any payload, such as a transfer to several addresses. */
+    public Receipt send(Wallet wallet, Payload payload) throws IOException {
+        return send(wallet, payload, Optional.empty());
+    }
+
+    private Receipt send(Wallet wallet, Payload payload, Optional<String> reference) throws IOException {
+        // The peer tells the next nonce from the transactions that it has, so each must arrive before the next asks.
+        return wallet.exclusively(() -> {
+            TransactionSigner next = read(() -> TransactionSigner.next(peer, sameNetwork(), wallet.key(), validFor));
+            return sender().send(SignedPayload.of(payload, reference, next, next.follower(next), this::sign));
+        });
+    }
+
+    private NetworkAnswer sameNetwork() throws IOException {
+        NetworkAnswer now = peer.network();
+        if (!now.id().equals(network.id())) {
+            throw new RefusedException(
+                    RefusedException.Reason.OTHER_NETWORK,
+                    "the peer at " + peer.url() + " now belongs to another network; nothing was sent; connect again");
+        }
+        return now;
+    }
+
+    private Transaction sign(TransactionSigner signer, Payload payload) throws RefusedException {
+        long fee = signer.lowestFee(payload);
+        if (fee > feeMax) {
+            throw new RefusedException(
+                    RefusedException.Reason.FEE_TOO_HIGH,
+                    "the peer asks for a fee of " + fee + " units and the limit is " + feeMax
+                            + "; nothing was sent; to pay this fee, raise the limit with withFeeMax");
+        }
+        return signer.sign(payload, Amount.of(fee));
+    }
+
+    /** Submits a signed transaction. However often that is done, it is executed at most once. */
+    public Receipt submit(Transaction transaction) throws IOException {
+        return sender().send(new SignedPayload(transaction, Optional.empty()));
+    }
+
+    private TransactionSender sender() {
+        return new TransactionSender(peer, retryTimeout);
+    }
+
+    /** Waits up to five minutes until a transaction is final; see {@link #await}. */
+    public TransactionAnswer awaitFinal(Hash id) throws IOException {
+        return await(id, new WaitTarget.Final(), WAIT_TIMEOUT);
+    }
+
+    /**
+     * Waits until a transaction has reached the target, also across restarts of the peer.
+     *
+     * @throws NotConfirmedException if the transaction is dropped, or the time is over
+     * @throws RefusedException if the network cannot reach the target
+     */
+    public TransactionAnswer await(Hash id, WaitTarget target, Duration timeout) throws IOException {
+        Retries retries = new Retries(timeout);
+        boolean isReachable = false;
+        String state;
+        do {
+            try {
+                if (!isReachable) {
+                    target.requireReachable(peer);
+                    isReachable = true;
+                }
+                Optional<TransactionAnswer> found = peer.transaction(id);
+                if (found.isPresent() && target.isReached(found.get(), peer)) {
+                    return found.get();
+                }
+                state = found.map(KindlingClient::describe).orElse("the peer does not know it");
+            } catch (IOException e) {
+                if (!Retries.isTemporary(e)) {
+                    throw e;
+                }
+                state = String.valueOf(e.getMessage());
+            }
+        } while (retries.pause());
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted while waiting for transaction " + id.hex());
+        }
+        throw new NotConfirmedException(
+                NotConfirmedException.Reason.TIMED_OUT,
+                id,
+                "is not confirmed after " + timeout.toSeconds() + " s: " + state
+                        + "; it may still be executed, so wait again before you repeat it");
+    }
+
+    private static String describe(TransactionAnswer transaction) {
+        return "it is " + Slug.of(transaction.status())
+                + transaction.delay().words().map(delay -> ", " + delay).orElse("");
+    }
+
+    /** What has become of a transaction; empty if the peer does not know it. */
+    public Optional<TransactionAnswer> transaction(Hash id) throws IOException {
+        return read(() -> peer.transaction(id));
+    }
+
+    /** The units of an address in the newest block, which may not be final yet. */
+    public long balance(String address) throws IOException {
+        return read(() -> peer.account(checked(address))).balance();
+    }
+
+    public long balance(Wallet wallet) throws IOException {
+        return balance(address(wallet));
+    }
+
+    /** One page of the payments, rewards and other transactions of an address. */
+    public HistoryPage history(String address, HistoryQuery query) throws IOException {
+        return read(() -> HistoryPage.read(peer, checked(address), query));
+    }
+
+    /**
+     * Passes on the events of the peer from the return of this method on.
+     *
+     * @param names such as {@code accepted-block}; none means all
+     */
+    public Subscription events(List<String> names, EventListener listener) throws IOException {
+        return read(() -> Subscription.open(peer, names, listener));
+    }
+
+    private <T> T read(Retries.Read<T> read) throws IOException {
+        return new Retries(retryTimeout).read(read);
+    }
+
+    private String checked(String address) {
+        return parse(address).text(network.addressPrefix());
+    }
+
+    private Address parse(String address) {
+        try {
+            return Address.parse(network.addressPrefix(), address);
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(
+                    "this is not an address of the network " + network.name() + "; addresses begin with "
+                            + network.addressPrefix() + "1 and contain a checksum",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package org.kindling.client;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import org.kindling.client.http.Backoff;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.http.UnreachableException;
+
+/** The time within which requests are repeated, and the pauses between them. */
+final class Retries {
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(400);
+
+    private final long startNanos = System.nanoTime();
+    private final Duration timeout;
+    private final Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+
+    /** A request that changes nothing. */
+    interface Read<T> {
+        T run() throws IOException;
+    }
+
+    Retries(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    /** Whether the same request may succeed later. */
+    static boolean isTemporary(IOException failure) {
+        return failure instanceof UnreachableException
+                || (failure instanceof ProblemException problem
+                        && problem.status() > HttpURLConnection.HTTP_NOT_IMPLEMENTED);
+    }
+
+    /** Waits for the next attempt; false if the time is over or the thread is interrupted. */
+    boolean pause() {
+        if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
+            return false;
+        }
+        try {
+            backoff.pause();
+            return true;
+        } catch (InterruptedIOException stillInterrupted) {
+            return false;
+        }
+    }
+
+    <T> T read(Read<T> read) throws IOException {
+        while (true) {
+            try {
+                return read.run();
+            } catch (IOException e) {
+                if (!isTemporary(e) || !pause()) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package org.kindling.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * A signed transaction and, if it is a payment with a reference, the transaction that stores the reference.
+ *
+ * <p>The payment comes first. Rationale: if the peer refuses it, nothing has been paid for the reference.
+ */
+public record SignedPayload(Transaction transaction, Optional<Transaction> reference) {
+    /** Determines the fee and signs, or refuses with an exception of this type. */
+    @FunctionalInterface
+    public interface Pricing<E extends Exception> {
+        Transaction sign(TransactionSigner signer, Payload payload) throws E;
+    }
+
+    /** @param forReference provides the nonce of the second transaction */
+    public static <E extends Exception> SignedPayload of(
+            Payload payload,
+            Optional<String> reference,
+            TransactionSigner next,
+            TransactionSigner forReference,
+            Pricing<E> pricing)
+            throws E {
+        Transaction transaction = pricing.sign(next, payload);
+        if (reference.isEmpty() || !(payload instanceof Payload.Transfer)) {
+            return new SignedPayload(transaction, Optional.empty());
+        }
+        Payload stored = new PaymentReference(transaction.id(), reference.get()).inscription();
+        return new SignedPayload(transaction, Optional.of(pricing.sign(forReference, stored)));
+    }
+
+    /** @throws IllegalArgumentException if the second transaction is no reference of the first */
+    public static SignedPayload of(Transaction transaction, Optional<Transaction> reference) {
+        reference.ifPresent(second -> Check.argument(
+                PaymentReference.in(second)
+                        .filter(stored -> stored.payment().equals(transaction.id())
+                                && second.sender().equals(transaction.sender()))
+                        .isPresent(),
+                "the second transaction is no reference of the first"));
+        return new SignedPayload(transaction, reference);
+    }
+
+    /** In the order in which they are submitted. */
+    public List<Transaction> all() {
+        List<Transaction> all = new ArrayList<>(List.of(transaction));
+        reference.ifPresent(all::add);
+        return all;
+    }
+}

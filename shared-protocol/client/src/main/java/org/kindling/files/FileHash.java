@@ -1,0 +1,28 @@
+package org.kindling.files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import org.kindling.protocol.crypto.Hash;
+
+/** The hash of a file, as a notarisation stores it. */
+public final class FileHash {
+    private FileHash() {}
+
+    /** Reads the file in pieces, because it may be larger than memory. */
+    public static Hash sha256(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+            byte[] buffer = new byte[1 << 16];
+            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                sha256.update(buffer, 0, length);
+            }
+            return Hash.of(sha256.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

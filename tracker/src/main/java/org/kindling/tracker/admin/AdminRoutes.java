@@ -5,21 +5,32 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.TrackerRoutes;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.tracker.DroppedLeasesAnswer;
+import org.kindling.api.tracker.ModeAnswer;
+import org.kindling.api.tracker.ModeRequest;
+import org.kindling.api.tracker.ServedNetworksAnswer;
+import org.kindling.api.tracker.TrackerMode;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.Gate;
 import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.tracker.directory.ServedNetworks;
@@ -44,8 +55,7 @@ final class AdminRoutes {
 
     private static final List<HttpMethod> READING = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
     private static final int BODY_BYTES_MAX = 1_024;
-    private static final String OPEN = "open";
-    private static final String WHITELIST = "whitelist";
+
     private static final Logger LOG = LoggerFactory.getLogger(AdminRoutes.class);
 
     private final Vertx vertx;
@@ -74,15 +84,19 @@ final class AdminRoutes {
             }
         });
         PathMethods paths = new PathMethods(router);
-        paths.route(HttpMethod.GET, "/v1/networks").handler(this::list);
-        paths.route(HttpMethod.PUT, "/v1/networks/:id").handler(this::add);
-        paths.route(HttpMethod.DELETE, "/v1/networks/:id").handler(this::remove);
-        paths.route(HttpMethod.DELETE, "/v1/networks/:id/leases").handler(this::drop);
-        paths.route(HttpMethod.PUT, "/v1/mode")
+        route(paths, TrackerRoutes.ADMIN_NETWORKS).handler(this::list);
+        route(paths, TrackerRoutes.ADMIN_ADD).handler(this::add);
+        route(paths, TrackerRoutes.ADMIN_REMOVE).handler(this::remove);
+        route(paths, TrackerRoutes.ADMIN_DROP).handler(this::drop);
+        route(paths, TrackerRoutes.ADMIN_MODE)
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
                 .handler(this::mode);
         paths.answerOthers();
         addErrorHandlers();
+    }
+
+    private static Route route(PathMethods paths, ApiRoute<?, ?> route) {
+        return paths.route(HttpMethod.valueOf(route.method().name()), route.routerPath());
     }
 
     Router router() {
@@ -93,13 +107,13 @@ final class AdminRoutes {
         long nowMillis = clock.millis();
         Choice choice = served.choice();
         TreeSet<NetworkId> listed = new TreeSet<>(choice.listed());
-        JsonArray networks = new JsonArray();
-        listed.forEach(network -> networks.add(json(directory.networkCoverage(network, nowMillis), true)));
+        List<ServedNetworksAnswer.Network> networks = new ArrayList<>();
+        listed.forEach(network -> networks.add(entry(directory.networkCoverage(network, nowMillis), true)));
         directory.recentNetworks(RECENT_MAX, nowMillis).stream()
                 .filter(network -> !listed.contains(network))
-                .forEach(network -> networks.add(json(directory.networkCoverage(network, nowMillis), false)));
+                .forEach(network -> networks.add(entry(directory.networkCoverage(network, nowMillis), false)));
         int present = directory.directoryCounts(0, nowMillis).networks();
-        answer(context, json(choice).put("present", present).put("networks", networks));
+        answer(context, new ServedNetworksAnswer(mode(choice), choice.listed().size(), present, networks));
     }
 
     private void add(RoutingContext context) {
@@ -131,31 +145,28 @@ final class AdminRoutes {
             NetworkCoverage before = directory.networkCoverage(network, clock.millis());
             directory.drop(network);
             LOG.info("dropped network={} peers={} barePeers={}", network, before.peers(), before.barePeers());
-            answer(
-                    context,
-                    new JsonObject()
-                            .put("network", network.hex())
-                            .put("droppedPeers", before.peers())
-                            .put("droppedBarePeers", before.barePeers()));
+            answer(context, new DroppedLeasesAnswer(network, before.peers(), before.barePeers()));
         });
     }
 
     private void mode(RoutingContext context) {
-        String mode = requestedMode(context);
-        if (OPEN.equals(mode) || WHITELIST.equals(mode)) {
-            change(context, before -> before.opened(OPEN.equals(mode)));
+        TrackerMode mode = requestedMode(context);
+        if (mode != TrackerMode.UNKNOWN) {
+            change(context, before -> before.opened(mode == TrackerMode.OPEN));
         } else {
             Problem.badRequest("send {\"mode\": \"open\"} or {\"mode\": \"whitelist\"}")
                     .answer(context);
         }
     }
 
-    private static @Nullable String requestedMode(RoutingContext context) {
+    private static TrackerMode requestedMode(RoutingContext context) {
         try {
             JsonObject body = context.body().asJsonObject();
-            return body == null ? null : body.getString("mode");
-        } catch (DecodeException | ClassCastException malformed) {
-            return null;
+            return body == null
+                    ? TrackerMode.UNKNOWN
+                    : Json.convert(body.getMap(), ModeRequest.class).mode();
+        } catch (DecodeException | ClassCastException | MalformedJsonException malformed) {
+            return TrackerMode.UNKNOWN;
         }
     }
 
@@ -185,9 +196,9 @@ final class AdminRoutes {
                     directory.dropUnserved();
                     LOG.info(
                             "changed the served networks mode={} listed={}",
-                            mode(choice),
+                            Slug.of(mode(choice)),
                             choice.listed().size());
-                    answer(context, json(choice));
+                    answer(context, new ModeAnswer(mode(choice), choice.listed().size()));
                 })
                 .onFailure(cause -> fail(context, cause));
     }
@@ -234,28 +245,22 @@ final class AdminRoutes {
         }
     }
 
-    private static JsonObject json(Choice choice) {
-        return new JsonObject()
-                .put("mode", mode(choice))
-                .put("listed", choice.listed().size());
+    private static TrackerMode mode(Choice choice) {
+        return choice.isOpen() ? TrackerMode.OPEN : TrackerMode.WHITELIST;
     }
 
-    private static String mode(Choice choice) {
-        return choice.isOpen() ? OPEN : WHITELIST;
+    private static ServedNetworksAnswer.Network entry(NetworkCoverage coverage, boolean isListed) {
+        return new ServedNetworksAnswer.Network(
+                coverage.network(),
+                isListed,
+                coverage.peers(),
+                coverage.vettedPeers(),
+                coverage.barePeers(),
+                coverage.announces());
     }
 
-    private static JsonObject json(NetworkCoverage networkCoverage, boolean isListed) {
-        return new JsonObject()
-                .put("network", networkCoverage.network().hex())
-                .put("isListed", isListed)
-                .put("peers", networkCoverage.peers())
-                .put("vettedPeers", networkCoverage.vettedPeers())
-                .put("barePeers", networkCoverage.barePeers())
-                .put("announces", networkCoverage.announces());
-    }
-
-    private static void answer(RoutingContext context, JsonObject body) {
-        context.response().putHeader("Content-Type", "application/json").end(body.toBuffer());
+    private static void answer(RoutingContext context, Record answer) {
+        context.response().putHeader("Content-Type", ApiRoute.JSON).end(Json.write(answer));
     }
 
     private void addErrorHandlers() {

@@ -2,13 +2,17 @@ package org.kindling.tracker.http;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.Json;
+import org.kindling.api.status.ProbeAnswer;
+import org.kindling.api.tracker.AnnouncesAnswer;
+import org.kindling.api.tracker.RecentNetworksAnswer;
+import org.kindling.api.tracker.StatsAnswer;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.Page;
 import org.kindling.tracker.directory.lease.DirectoryCounts;
@@ -57,7 +61,7 @@ final class StatusRoutes {
 
     /** The process responds. */
     void live(HttpServerRequest request) {
-        httpReply.json(request, new JsonObject().put("status", "live").toBuffer());
+        answer(request, new ProbeAnswer("live"));
     }
 
     /** Announces are accepted. */
@@ -65,50 +69,39 @@ final class StatusRoutes {
         if (isClosing) {
             httpReply.refuse(request, HttpError.BUSY);
         } else {
-            httpReply.json(request, new JsonObject().put("status", "ready").toBuffer());
+            answer(request, new ProbeAnswer("ready"));
         }
     }
 
     void networks(HttpServerRequest request) {
-        DirectoryCounts directoryCounts = directoryCounts();
-        JsonArray recent = new JsonArray();
-        for (DirectoryCounts.Network network : directoryCounts.recent()) {
-            recent.add(new JsonObject()
-                    .put("network", network.network())
-                    .put("peers", network.peers())
-                    .put("vettedPeers", network.vettedPeers()));
-        }
-        JsonObject json = new JsonObject()
-                .put("networks", directoryCounts.networks())
-                .put("peers", directoryCounts.peers())
-                .put("vettedPeers", directoryCounts.vettedPeers())
-                .put("recent", recent);
-        httpReply.json(request, json.toBuffer());
+        DirectoryCounts counts = directoryCounts();
+        List<RecentNetworksAnswer.Network> recent = counts.recent().stream()
+                .map(network ->
+                        new RecentNetworksAnswer.Network(network.network(), network.peers(), network.vettedPeers()))
+                .toList();
+        answer(request, new RecentNetworksAnswer(counts.networks(), counts.peers(), counts.vettedPeers(), recent));
     }
 
     void stats(HttpServerRequest request) {
         TrackerStats stats = stats();
-        JsonObject refusals = new JsonObject();
-        stats.refusals().forEach(refusals::put);
-        JsonObject ignored = new JsonObject();
-        stats.datagramsIgnored().forEach(ignored::put);
-        JsonObject json = new JsonObject()
-                .put("uptimeSeconds", stats.uptimeSeconds())
-                .put("networks", stats.networks())
-                .put("peers", stats.peers())
-                .put("vettedPeers", stats.vettedPeers())
-                .put("connections", stats.connections())
-                .put("announces", stats.announces())
-                .put("welcomes", stats.welcomes())
-                .put("waits", stats.waits())
-                .put("swarms", stats.swarms())
-                .put("barePeers", stats.barePeers())
-                .put("swarmAnnounces", stats.swarmAnnounces())
-                .put("scrapes", stats.scrapes())
-                .put("datagramsIgnored", ignored)
-                .put("refusals", refusals)
-                .put("warnings", new JsonArray(warnings()));
-        httpReply.json(request, json.toBuffer());
+        answer(
+                request,
+                new StatsAnswer(
+                        stats.uptimeSeconds(),
+                        stats.networks(),
+                        stats.peers(),
+                        stats.vettedPeers(),
+                        stats.connections(),
+                        stats.announces(),
+                        stats.welcomes(),
+                        stats.waits(),
+                        stats.swarms(),
+                        stats.barePeers(),
+                        stats.swarmAnnounces(),
+                        stats.scrapes(),
+                        stats.datagramsIgnored(),
+                        stats.refusals(),
+                        Optional.of(warnings())));
     }
 
     private List<String> warnings() {
@@ -122,20 +115,16 @@ final class StatusRoutes {
 
     void activity(HttpServerRequest request) {
         TrackerActivity activity = httpContext.metrics().activity(httpContext.now());
-        JsonArray clients = new JsonArray();
-        for (TrackerActivity.Client client : activity.clients()) {
-            clients.add(new JsonObject()
-                    .put("program", client.program())
-                    .put("version", client.version())
-                    .put("announces", client.announces()));
-        }
-        JsonObject json = new JsonObject()
-                .put("version", VERSION)
-                .put("stepSeconds", activity.stepSeconds())
-                .put("signedAnnounces", new JsonArray(activity.signed()))
-                .put("swarmAnnounces", new JsonArray(activity.bare()))
-                .put("clients", clients);
-        httpReply.json(request, json.toBuffer());
+        List<AnnouncesAnswer.Client> clients = activity.clients().stream()
+                .map(client -> new AnnouncesAnswer.Client(client.program(), client.version(), client.announces()))
+                .toList();
+        answer(
+                request,
+                new AnnouncesAnswer(VERSION, activity.stepSeconds(), activity.signed(), activity.bare(), clients));
+    }
+
+    private void answer(HttpServerRequest request, Record answer) {
+        httpReply.json(request, Buffer.buffer(Json.writeBytes(answer)));
     }
 
     void metrics(HttpServerRequest request) {

@@ -1,10 +1,10 @@
 package org.kindling.peer.shell;
 
-import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.files.ShellQuoting;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
@@ -95,13 +95,8 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
     }
 
     /** The problem and its remedy; empty unless the network misses the votes of this key. */
-    public Optional<JsonObject> json(PeerView view) {
-        if (!isMissed(view)) {
-            return Optional.empty();
-        }
-        JsonObject shape = new JsonObject().put("words", words()).put("remedy", remedy(view));
-        key.ifPresent(known -> shape.put("key", known.hex()));
-        return Optional.of(shape);
+    public Optional<StatusAnswer.MissingKey> report(PeerView view) {
+        return isMissed(view) ? Optional.of(new StatusAnswer.MissingKey(words(), remedy(view), key)) : Optional.empty();
     }
 
     String words() {

@@ -54,6 +54,11 @@ public final class Json {
         return read(new String(text, UTF_8), type);
     }
 
+    /** As {@link #read(String, Class)}, from maps, lists and scalars that another parser has read. */
+    public static <T> T convert(Object value, Class<T> type) throws MalformedJsonException {
+        return new TreeReader().read(TreeWriter.tree(value), type);
+    }
+
     /** As {@link #read(String, Class)}, and keeps the JSON, with the fields that the type does not have. */
     public static <T> Answer<T> readAnswer(String text, Class<T> type) throws MalformedJsonException {
         return Answer.read(JsonTree.parse(text), type);

@@ -1,17 +1,22 @@
 package org.kindling.peer.shell.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
+import java.util.function.Function;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.status.ProbeAnswer;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.Gate;
@@ -19,7 +24,7 @@ import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.JsonShapes;
+import org.kindling.peer.shell.api.answer.LinkAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.route.ActivityRecorder;
@@ -43,7 +48,7 @@ final class Routes {
     /** Enough for a transaction in Base64 and its JSON. */
     static final int BODY_BYTES_MAX = 512 * 1024;
 
-    private static final List<String> PROBES = List.of("/livez", "/readyz");
+    private static final List<String> PROBES = List.of(PeerRoutes.LIVE.path(), PeerRoutes.READY.path());
 
     private final Router router;
     private final PathMethods paths;
@@ -76,24 +81,20 @@ final class Routes {
             router.route().handler(this::admitMember);
         }
         router.route().failureHandler(ApiHttp::ignoreClosed);
-        readHandlers(new ReadHandlers(peer, finalityTimes));
-        get("/v1/activity", activity::answer);
-        get("/v1/finality/certificate", new CertificateRoute(peer)::latest);
-        get("/v1/stakes/:address/:validator", new Stakes(peer)::stake);
-        MemberRoutes members = new MemberRoutes(peer);
-        get("/v1/members", members::members);
-        get("/v1/members/:key", members::member);
-        get("/v1/members/:key/forecast", members::forecast, "role");
+        reads(new ReadHandlers(peer, finalityTimes));
+        members(new MemberRoutes(peer));
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
-        writeHandlers(new SubmissionRoutes(peer), changes, new BanRoutes(peer));
+        changes(changes, new BanRoutes(peer));
+        // The status page submits no transactions, because it has no keys; pages of allowed origins may have.
+        route(PeerRoutes.SUBMIT, gate::admitChange).handler(new SubmissionRoutes(peer)::submit);
         probes();
-        get("/v1/events", events::open, "event");
-        get("/openapi.yaml", StaticDocument.description()::answer);
-        get("/", StaticDocument.status()::answer);
+        route(PeerRoutes.EVENTS).handler(events::open);
+        route(PeerRoutes.DESCRIPTION).handler(StaticDocument.description()::answer);
+        route(PeerRoutes.PAGE).handler(StaticDocument.status()::answer);
         paths.answerOthers();
         // Last, because it also matches /v1/peers/known.
-        delete("/v1/peers/:endpoint", changes::removePeer);
+        serve(PeerRoutes.REMOVE_PEER, changes::removePeer);
         paths.answerOthers();
         problems();
     }
@@ -136,37 +137,35 @@ final class Routes {
         metrics.close();
     }
 
-    /** @param parameters known in the query */
-    private void get(String path, Handler<RoutingContext> handler, String... parameters) {
-        paths.route(HttpMethod.GET, path, parameters).handler(handler);
+    private void reads(ReadHandlers reads) {
+        serve(PeerRoutes.STATUS, context -> reads.status());
+        serve(PeerRoutes.NETWORK, context -> reads.network());
+        serve(PeerRoutes.PEERS, context -> reads.peers());
+        serve(PeerRoutes.KNOWN_PEERS, reads::knownPeers);
+        serve(PeerRoutes.DISCOVERY, context -> reads.discovery());
+        serve(PeerRoutes.HEAD, context -> reads.head());
+        serve(PeerRoutes.FINALITY, reads::finality);
+        serve(PeerRoutes.BLOCKS, reads::blocks);
+        serve(PeerRoutes.BLOCK, reads::block);
+        serve(PeerRoutes.BRANCHES, reads::branches);
+        serve(PeerRoutes.TRANSACTION, reads::transaction);
+        serve(PeerRoutes.ACCOUNT, reads::account);
+        serve(PeerRoutes.HISTORY, reads::history);
+        serve(PeerRoutes.MEMPOOL, reads::mempool);
+        serve(PeerRoutes.ACTIVITY, context -> activity.samples());
+        serve(PeerRoutes.CERTIFICATE, context -> new CertificateRoute(peer).latest());
+        serve(PeerRoutes.STAKE, new Stakes(peer)::stake);
     }
 
-    private void readHandlers(ReadHandlers readHandlers) {
-        get("/v1/status", readHandlers::status);
-        get("/v1/network", readHandlers::network);
-        get("/v1/peers", readHandlers::peers);
-        get("/v1/peers/known", readHandlers::knownPeers, "count");
-        get("/v1/discovery", readHandlers::discovery);
-        get("/v1/head", readHandlers::head);
-        get("/v1/finality", readHandlers::finality, "count");
-        get("/v1/blocks", readHandlers::blocks, "from", "count");
-        get("/v1/blocks/:ref", readHandlers::block);
-        get("/v1/branches", readHandlers::branches, "count");
-        get("/v1/txs/:id", readHandlers::transaction);
-        get("/v1/accounts/:address", readHandlers::account);
-        get("/v1/accounts/:address/history", readHandlers::history, "kind", "since", "until", "before", "count");
-        get("/v1/mempool", readHandlers::mempool, "after", "count");
+    private void members(MemberRoutes members) {
+        serve(PeerRoutes.MEMBERS, context -> members.members());
+        serve(PeerRoutes.MEMBER, members::member);
+        serve(PeerRoutes.FORECAST, members::forecast);
     }
 
     private void capsules(CapsuleMint mint) {
-        get("/v1/capsule", context -> ApiReply.with(context, peer.ask(mint::capsule), JsonShapes::capsule));
-        get(
-                "/v1/capsule/file",
-                context -> file(mint)
-                        .onSuccess(file -> context.response()
-                                .putHeader("Content-Type", "application/octet-stream")
-                                .end(Buffer.buffer(IdentityCodec.encode(file))))
-                        .onFailure(error -> ApiReply.failure(context, error)));
+        serve(PeerRoutes.CAPSULE, context -> peer.ask(mint::capsule).map(LinkAnswers::capsule));
+        serve(PeerRoutes.CAPSULE_FILE, context -> file(mint).map(file -> IdentityCodec.encode(file)));
     }
 
     /** A capsule file contains the rules of the network, which are secret in a private one. */
@@ -176,43 +175,47 @@ final class Routes {
                 : peer.ask(mint::file);
     }
 
-    /**
-     * Rationale: the status page manages peers with the token that the operator enters. It submits no transactions,
-     * because it has no keys to sign them; pages of allowed origins may have.
-     */
-    private void writeHandlers(SubmissionRoutes submissions, WriteHandlers writeHandlers, BanRoutes bans) {
-        post("/v1/txs", gate::admitChange, submissions::submit);
-        post("/v1/peers", gate::admitChangeFromPage, writeHandlers::addPeer);
-        post("/v1/mining", gate::admitChangeFromPage, writeHandlers::startMining);
-        delete("/v1/mining", writeHandlers::stopMining);
-        post("/v1/instructions/:name", gate::admitChangeFromPage, writeHandlers::instruct);
-        get("/v1/bans", bans::list);
-        post("/v1/bans", gate::admitChangeFromPage, bans::ban);
-        delete("/v1/bans/:whom", bans::lift);
-    }
-
-    private void delete(String path, Handler<RoutingContext> handler) {
-        paths.route(HttpMethod.DELETE, path).handler(gate::admitChangeFromPage).handler(handler);
-    }
-
-    private void post(String path, Handler<RoutingContext> admission, Handler<RoutingContext> handler) {
-        BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX);
-        paths.route(HttpMethod.POST, path).handler(admission);
-        paths.route(HttpMethod.POST, path).handler(body).handler(handler);
+    private void changes(WriteHandlers changes, BanRoutes bans) {
+        serve(PeerRoutes.ADD_PEER, changes::addPeer);
+        serve(PeerRoutes.START_MINING, context -> changes.startMining());
+        serve(PeerRoutes.STOP_MINING, context -> changes.stopMining());
+        serve(PeerRoutes.INSTRUCT, changes::instruct);
+        serve(PeerRoutes.BANS, context -> bans.list());
+        serve(PeerRoutes.BAN, bans::ban);
+        serve(PeerRoutes.UNBAN, bans::lift);
     }
 
     private void probes() {
-        get("/livez", context -> ApiReply.with(context, peer.ask(PeerView::node), node -> status("alive")));
-        get("/readyz", context -> ApiReply.with(context, readiness.check(), ready -> status("ready")));
-        get(
-                "/metrics",
-                context -> metrics.scrape()
-                        .onSuccess(text -> ApiReply.end(context, 200, "text/plain; version=0.0.4; charset=utf-8", text))
+        serve(PeerRoutes.LIVE, context -> peer.ask(PeerView::node).map(new ProbeAnswer("alive")));
+        serve(PeerRoutes.READY, context -> readiness.check().map(new ProbeAnswer("ready")));
+        route(PeerRoutes.METRICS)
+                .handler(context -> metrics.scrape()
+                        .onSuccess(text -> ApiReply.end(
+                                context, 200, "text/plain; version=0.0.4; charset=utf-8", text.getBytes(UTF_8)))
                         .onFailure(error -> ApiReply.failure(context, error)));
     }
 
-    private static JsonObject status(String word) {
-        return new JsonObject().put("status", word);
+    /** Answers the requests of a route with the result of its handler. */
+    private <A> void serve(ApiRoute<?, A> route, Function<RoutingContext, Future<A>> handler) {
+        route(route).handler(context -> ApiReply.with(context, route, handler.apply(context)));
+    }
+
+    /** Rationale: the status page manages peers with the token that the operator enters. */
+    private Route route(ApiRoute<?, ?> route) {
+        return route(route, gate::admitChangeFromPage);
+    }
+
+    /** @param admission checks the token, if the route needs it, before the body is read */
+    private Route route(ApiRoute<?, ?> route, Handler<RoutingContext> admission) {
+        HttpMethod method = HttpMethod.valueOf(route.method().name());
+        String[] query = route.query().toArray(String[]::new);
+        if (route.needsToken()) {
+            paths.route(method, route.routerPath(), query).handler(admission);
+        }
+        Route admitted = paths.route(method, route.routerPath(), query);
+        return method.equals(HttpMethod.POST) || method.equals(HttpMethod.PUT)
+                ? admitted.handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
+                : admitted;
     }
 
     private void problems() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.api.route.SubmissionRoutes;
+import org.kindling.api.ledger.SubmitAllRequest;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.LedgerCodec;
@@ -127,7 +127,7 @@ final class WriteHandlersIT {
 
     @Test
     void anArrayWithTooManyTransactionsIsABadRequest() throws Exception {
-        String tooMany = "[" + "7,".repeat(SubmissionRoutes.TRANSACTIONS_MAX) + "7]";
+        String tooMany = "[" + "7,".repeat(SubmitAllRequest.TRANSACTIONS_MAX) + "7]";
 
         assertThat(submit(tooMany).fault()).isEqualTo("bad-request");
         assertThat(submit(tooMany).text()).contains("from 1 to 1000");

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.problem.ProblemDetails;
 import org.kindling.http.Problem;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
@@ -89,6 +92,15 @@ public enum ApiError {
         }
         String code = Slug.of(this);
         return kind.apply(String.format(Locale.ROOT, text, values)).because(code, named);
+    }
+
+    /** The problem as clients read it. */
+    public static ProblemDetails details(Problem problem) {
+        try {
+            return Json.convert(problem.json().getMap(), ProblemDetails.class);
+        } catch (MalformedJsonException e) {
+            throw new IllegalArgumentException("the values of " + problem + " do not fit the API", e);
+        }
     }
 
     /** The problem as an exception, which ends the handling of a request. */

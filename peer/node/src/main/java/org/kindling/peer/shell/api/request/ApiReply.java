@@ -1,14 +1,15 @@
 package org.kindling.peer.shell.api.request;
 
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.json.Json;
 import org.kindling.http.Problem;
 import org.kindling.peer.shell.PeerBusy;
 import org.kindling.peer.shell.PeerStopped;
@@ -22,26 +23,23 @@ public final class ApiReply {
 
     private ApiReply() {}
 
-    /**
-     * Responds with the result, or with 503 if there is none in time.
-     *
-     * @param shape converts the result to JSON, outside the peer's own thread
-     */
-    public static <T> void with(RoutingContext context, Future<T> result, Function<T, JsonObject> shape) {
-        result.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .map(shape)
-                .onSuccess(body -> json(context, 200, body))
+    /** Responds with the answer in the route's media type, or with 503 if there is none in time. */
+    public static <A> void with(RoutingContext context, ApiRoute<?, A> route, Future<A> answer) {
+        answer.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .map(body -> body instanceof byte[] bytes ? bytes : Json.writeBytes(body))
+                .onSuccess(body -> end(context, 200, route.mediaType(), body))
                 .onFailure(error -> failure(context, error));
     }
 
-    public static void json(RoutingContext context, int status, JsonObject body) {
-        end(context, status, "application/json", body.toString());
+    /** @param answer a record of {@code org.kindling.api} */
+    public static void json(RoutingContext context, int status, Record answer) {
+        end(context, status, ApiRoute.JSON, Json.writeBytes(answer));
     }
 
-    public static void end(RoutingContext context, int status, String type, String body) {
+    public static void end(RoutingContext context, int status, String type, byte[] body) {
         HttpServerResponse response = context.response();
         if (!response.headWritten() && !response.closed()) {
-            response.setStatusCode(status).putHeader("Content-Type", type).end(body);
+            response.setStatusCode(status).putHeader("Content-Type", type).end(Buffer.buffer(body));
         }
     }
 

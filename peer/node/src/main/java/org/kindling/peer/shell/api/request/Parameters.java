@@ -1,7 +1,6 @@
 package org.kindling.peer.shell.api.request;
 
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
@@ -13,6 +12,9 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.shell.disk.ChainPosition;
@@ -176,22 +178,25 @@ public final class Parameters {
         }
     }
 
-    /** A string in the JSON body. */
-    public static String field(RoutingContext context, String name, String example) {
-        if (body(context).getValue(name) instanceof String text) {
-            return text;
-        }
-        throw badBody("send " + example);
+    /**
+     * The body of a request on this route.
+     *
+     * @param form what to send, for the error message
+     */
+    public static <Q> Q body(RoutingContext context, ApiRoute<Q, ?> route, String form) {
+        return request(json(context), route.request(), form);
     }
 
-    /** An integer of at least one in the JSON body. */
-    public static long count(RoutingContext context, String name, long max, String example) {
-        Object value = body(context).getValue(name);
-        boolean isWhole = value instanceof Integer || value instanceof Long;
-        if (isWhole && ((Number) value).longValue() >= 1 && ((Number) value).longValue() <= max) {
-            return ((Number) value).longValue();
+    /** As {@link #body}, from the result of {@link #json} or one of its elements. */
+    public static <Q> Q request(@Nullable Object json, Class<Q> type, String form) {
+        if (!(json instanceof JsonObject object)) {
+            throw badBody("send " + form);
         }
-        throw badBody("send " + example + "; " + name + " is a whole number from 1 to " + max);
+        try {
+            return Json.convert(object.getMap(), type);
+        } catch (MalformedJsonException e) {
+            throw badBody(e.getMessage() + "; send " + form);
+        }
     }
 
     /** The JSON value of the body; an empty object if there is none. */
@@ -199,20 +204,10 @@ public final class Parameters {
         try {
             Object value = context.body().isEmpty()
                     ? null
-                    : Json.decodeValue(context.body().buffer());
+                    : io.vertx.core.json.Json.decodeValue(context.body().buffer());
             return value == null ? new JsonObject() : value;
         } catch (DecodeException e) {
             throw badBody("the body is not JSON");
-        }
-    }
-
-    private static JsonObject body(RoutingContext context) {
-        try {
-            @Nullable
-            JsonObject body = context.body().isEmpty() ? null : context.body().asJsonObject();
-            return body == null ? new JsonObject() : body;
-        } catch (DecodeException | ClassCastException e) {
-            throw badBody("the body is not a JSON object");
         }
     }
 

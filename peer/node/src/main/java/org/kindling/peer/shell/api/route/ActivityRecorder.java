@@ -2,18 +2,16 @@ package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.kindling.api.status.ActivityAnswer;
+import org.kindling.api.status.ActivityAnswer.Sample;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.JsonShapes;
-import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.protocol.ledger.Height;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,16 +36,6 @@ public final class ActivityRecorder {
     /** An hour; the oldest sample is dropped. */
     public static final int SAMPLES_MAX = 360;
 
-    /**
-     * The state of the peer at one time.
-     *
-     * @param transactions number of transactions in the blocks above the height of the previous sample; empty if there
-     *     is no previous sample, or more than {@link #BLOCKS_MAX} of these blocks
-     * @param waiting number of transactions in the mempool
-     */
-    record Sample(
-            long timeMillis, Height height, OptionalLong transactions, int links, int waiting, boolean isCaughtUp) {}
-
     private final Vertx vertx;
     private final PeerAccess peer;
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -71,49 +59,34 @@ public final class ActivityRecorder {
 
     private int add(PeerView view) {
         samples.add(new Sample(
-                System.currentTimeMillis(),
-                view.head().height(),
-                transactions(view),
+                Instant.ofEpochMilli(System.currentTimeMillis()),
+                view.head().height().value(),
                 view.links().size(),
                 view.mempoolSize(),
-                view.sync().isCaughtUp()));
+                view.sync().isCaughtUp(),
+                transactions(view)));
         if (samples.size() > SAMPLES_MAX) {
             samples.remove();
         }
         return samples.size();
     }
 
-    private OptionalLong transactions(PeerView view) {
+    /** In the blocks since the previous sample; empty if there is none, or more than {@link #BLOCKS_MAX} of them. */
+    private Optional<Long> transactions(PeerView view) {
         Sample previous = samples.peekLast();
         long head = view.head().height().value();
-        if (previous == null || head - previous.height().value() > BLOCKS_MAX) {
-            return OptionalLong.empty();
+        if (previous == null || head - previous.height() > BLOCKS_MAX) {
+            return Optional.empty();
         }
         long count = 0;
-        for (long height = previous.height().value() + 1; height <= head; height++) {
+        for (long height = previous.height() + 1; height <= head; height++) {
             count += view.headerAt(Height.of(height)).orElseThrow().transactionCount();
         }
-        return OptionalLong.of(count);
+        return Optional.of(count);
     }
 
-    /** Answers with all samples, oldest first. */
-    public void answer(RoutingContext context) {
-        ApiReply.with(context, peer.ask(view -> List.copyOf(samples)), ActivityRecorder::shape);
-    }
-
-    private static JsonObject shape(List<Sample> recorded) {
-        JsonArray list = new JsonArray();
-        for (Sample sample : recorded) {
-            JsonObject shape = new JsonObject()
-                    .put("time", JsonShapes.time(sample.timeMillis()))
-                    .put("height", sample.height().value())
-                    .put("links", sample.links())
-                    .put("waiting", sample.waiting())
-                    .put("caughtUp", sample.isCaughtUp());
-            sample.transactions().ifPresent(count -> shape.put("transactions", count));
-            list.add(shape);
-        }
-        return new JsonObject().put("stepSeconds", STEP_SECONDS).put("samples", list);
+    public Future<ActivityAnswer> samples() {
+        return peer.ask(view -> new ActivityAnswer(STEP_SECONDS, List.copyOf(samples)));
     }
 
     public void close() {

@@ -1,12 +1,11 @@
 package org.kindling.peer.shell.api.route;
 
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.vertx.core.Future;
 import java.util.Optional;
+import org.kindling.api.chain.CertificateAnswer;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
-import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
@@ -21,11 +20,9 @@ import org.kindling.protocol.ledger.LedgerCodec;
 public record CertificateRoute(PeerAccess peer) {
     private record Proof(BlockHeader header, Certificate certificate) {}
 
-    public void latest(RoutingContext context) {
-        ApiReply.with(
-                context,
-                peer.ask(CertificateRoute::proof),
-                proof -> shape(proof.orElseThrow(ApiError.NO_CERTIFICATE::rejection)));
+    public Future<CertificateAnswer> latest() {
+        return peer.ask(CertificateRoute::proof)
+                .map(proof -> answer(proof.orElseThrow(ApiError.NO_CERTIFICATE::rejection)));
     }
 
     private static Optional<Proof> proof(PeerView view) {
@@ -36,17 +33,15 @@ public record CertificateRoute(PeerAccess peer) {
                         .map(header -> new Proof(header, certificate)));
     }
 
-    private static JsonObject shape(Proof proof) {
+    private static CertificateAnswer answer(Proof proof) {
         Certificate certificate = proof.certificate();
         Checkpoint proven = certificate.content().source();
-        return new JsonObject()
-                .put("slot", proven.slot().value())
-                .put("block", proven.block().hex())
-                .put("signers", certificate.votes().size())
-                .put("voters", certificate.electorate().keys().size())
-                .put("header", Bytes.wrap(LedgerCodec.encode(proof.header())).hex())
-                .put(
-                        "certificate",
-                        Bytes.wrap(CertificateCodec.encode(certificate)).hex());
+        return new CertificateAnswer(
+                proven.slot().value(),
+                proven.block(),
+                certificate.votes().size(),
+                certificate.electorate().keys().size(),
+                Bytes.wrap(LedgerCodec.encode(proof.header())).hex(),
+                Bytes.wrap(CertificateCodec.encode(certificate)).hex());
     }
 }

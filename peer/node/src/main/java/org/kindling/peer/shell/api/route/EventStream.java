@@ -4,11 +4,14 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.kindling.api.event.PeerEvent;
+import org.kindling.api.json.Json;
 import org.kindling.http.EventReaders;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.JsonShapes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
 
@@ -65,10 +68,19 @@ public final class EventStream {
         }
         String verb = fact.verb();
         if (readers.isRead(verb)) {
-            readers.send(
-                    verb,
-                    "id: " + number + "\nevent: " + verb + "\ndata: "
-                            + JsonShapes.fact(fact).encode() + "\n\n");
+            readers.send(verb, "id: " + number + "\nevent: " + verb + "\ndata: " + Json.write(event(fact)) + "\n\n");
         }
+    }
+
+    private static PeerEvent event(Fact fact) {
+        PeerEvent.Level level = switch (fact.level()) {
+            case DEBUG -> PeerEvent.Level.DEBUG;
+            case INFO -> PeerEvent.Level.INFO;
+            case WARN -> PeerEvent.Level.WARN;
+            case ERROR -> PeerEvent.Level.ERROR;
+        };
+        Map<String, String> fields = new LinkedHashMap<>();
+        fact.fields().forEach(field -> fields.put(field.key(), field.value()));
+        return new PeerEvent(fact.verb(), level, fields);
     }
 }

@@ -1,14 +1,18 @@
 package org.kindling.peer.shell.api.route;
 
-import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.kindling.api.chain.Assessment;
+import org.kindling.api.chain.Confirmation;
+import org.kindling.api.chain.FinalityTime;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.JsonShapes;
+import org.kindling.protocol.ledger.Height;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,19 +62,17 @@ public final class FinalityTimes {
         return true;
     }
 
-    /** Adds the time to the JSON of a block or transaction, if it is final. */
-    JsonObject on(JsonObject shape) {
-        if (!"final".equals(shape.getString("status"))) {
-            return shape;
-        }
-        Map.Entry<Long, Step> reached = steps.ceilingEntry(shape.getLong("height"));
+    /** The time of the block of the best chain at this height, if it is final. */
+    FinalityTime of(Height height, Assessment assessment) {
+        Map.Entry<Long, Step> reached =
+                assessment.status() == Confirmation.FINAL ? steps.ceilingEntry(height.value()) : null;
         if (reached == null) {
-            return shape;
+            return FinalityTime.NONE;
         }
+        Optional<Instant> time =
+                Optional.of(Instant.ofEpochMilli(reached.getValue().timeMillis()));
         boolean isExact = reached.getValue().isExact() && !reached.getKey().equals(steps.firstKey());
-        return shape.put(
-                isExact ? "finalAt" : "finalBefore",
-                JsonShapes.time(reached.getValue().timeMillis()));
+        return isExact ? new FinalityTime(time, Optional.empty()) : new FinalityTime(Optional.empty(), time);
     }
 
     /** Ends the subscription to facts. */

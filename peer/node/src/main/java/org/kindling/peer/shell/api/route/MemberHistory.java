@@ -1,15 +1,18 @@
 package org.kindling.peer.shell.api.route;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.MemberAnswer.Origin;
+import org.kindling.api.member.MemberAnswer.Provenance;
+import org.kindling.api.member.MembersAnswer;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.state.Members;
-import org.kindling.peer.shell.api.json.MemberShape;
+import org.kindling.peer.shell.api.answer.MemberAnswers;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryFilter;
 import org.kindling.peer.shell.disk.HistoryLine;
@@ -30,15 +33,15 @@ import org.kindling.protocol.membership.MemberName;
 final class MemberHistory {
     private static final int PAGE_LINES = 1_000;
 
-    /** The fields about the origin of each key, in the order of their first appearance. */
-    private final Map<PublicKey, JsonObject> origins = new LinkedHashMap<>();
+    /** The origin of each key, in the order of their first appearance. */
+    private final Map<PublicKey, Provenance> origins = new LinkedHashMap<>();
 
     private final Map<PublicKey, Grant> invitations = new LinkedHashMap<>();
 
     MemberHistory(NetworkSpec spec, Index index) {
         if (spec.membership().isOn()) {
-            spec.membership().admins().forEach(key -> origin(key, "founding-admin"));
-            spec.voting().founders().forEach(founder -> origin(founder.validator(), "founding-validator"));
+            spec.membership().admins().forEach(key -> found(key, Origin.FOUNDING_ADMIN));
+            spec.voting().founders().forEach(founder -> found(founder.validator(), Origin.FOUNDING_VALIDATOR));
         }
         changes(index).forEach(this::add);
     }
@@ -63,32 +66,42 @@ final class MemberHistory {
         if (transaction.body().payload() instanceof Payload.Join join) {
             Grant grant = join.credential().grant();
             invitations.put(grant.content().invitation(), grant);
-            origin(transaction.body().sender(), "invitation")
-                    .put("name", MemberName.shown(grant.content().name()))
-                    .put("invitation", grant.content().invitation().hex())
-                    .put("joined", line.time().toString());
+            PublicKey member = transaction.body().sender();
+            Provenance earlier = origins.get(member);
+            origins.put(
+                    member,
+                    new Provenance(
+                            earlier == null ? Optional.of(Origin.INVITATION) : earlier.origin(),
+                            Optional.of(MemberName.shown(grant.content().name())),
+                            Optional.of(grant.content().invitation()),
+                            Optional.of(line.time())));
         } else if (transaction.body().payload() instanceof Payload.ChangeMember change) {
             MemberChange.Content content = change.change().content();
-            JsonObject known = origins.computeIfAbsent(content.member(), withdrawn -> new JsonObject());
-            if (known.isEmpty() && content.role().isPresent()) {
-                known.put("origin", "promotion").put("joined", line.time().toString());
+            Provenance known = origins.computeIfAbsent(content.member(), withdrawn -> Provenance.NONE);
+            if (known.equals(Provenance.NONE) && content.role().isPresent()) {
+                origins.put(
+                        content.member(),
+                        new Provenance(
+                                Optional.of(Origin.PROMOTION),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(line.time())));
             }
         }
     }
 
-    private JsonObject origin(PublicKey key, String origin) {
-        return origins.computeIfAbsent(key, first -> new JsonObject().put("origin", origin));
+    private void found(PublicKey founder, Origin origin) {
+        origins.putIfAbsent(
+                founder, new Provenance(Optional.of(origin), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    JsonArray members(PeerView view) {
-        JsonArray members = new JsonArray();
-        origins.forEach(
-                (key, origin) -> members.add(MemberShape.member(view, key).mergeIn(origin)));
-        return members;
+    List<MemberAnswer> members(PeerView view) {
+        return origins.entrySet().stream()
+                .map(origin -> MemberAnswers.member(view, origin.getKey(), origin.getValue()))
+                .toList();
     }
 
-    JsonArray invitations() {
-        return new JsonArray(
-                invitations.values().stream().map(MemberShape::invitation).toList());
+    List<MembersAnswer.Invitation> invitations() {
+        return invitations.values().stream().map(MemberAnswers::invitation).toList();
     }
 }

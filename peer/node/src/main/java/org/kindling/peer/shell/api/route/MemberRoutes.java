@@ -1,15 +1,18 @@
 package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import java.util.Optional;
+import org.kindling.api.member.ForecastAnswer;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.member.RoleName;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.MemberShape;
-import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.answer.MemberAnswers;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -22,32 +25,31 @@ public final class MemberRoutes {
     }
 
     /** What the ledger and this peer know about one key. */
-    public void member(RoutingContext context) {
+    public Future<MemberAnswer> member(RoutingContext context) {
         PublicKey key = key(context);
-        ApiReply.with(context, peer.ask(view -> MemberShape.member(view, key)), found -> found);
+        return peer.ask(view -> MemberAnswers.member(view, key));
     }
 
     /** All present and former members, in the order in which they joined. */
-    public void members(RoutingContext context) {
-        Future<JsonObject> answer = IndexAnswer.complete(
+    public Future<MembersAnswer> members() {
+        return IndexAnswer.complete(
                 peer,
                 index -> new MemberHistory(peer.spec(), index),
-                (view, history) -> new JsonObject()
-                        .put("rules", MemberShape.rules(view.spec().membership()))
-                        .put("members", history.value().members(view))
-                        .put("invitations", history.value().invitations())
-                        .put("waiting", MemberShape.waiting(view)));
-        ApiReply.with(context, answer, found -> found);
+                (view, history) -> new MembersAnswer(
+                        MemberAnswers.rules(view.spec().membership()),
+                        history.value().members(view),
+                        Optional.of(history.value().invitations()),
+                        Optional.of(MemberAnswers.waiting(view))));
     }
 
     /** What it would do to give a key a role. */
-    public void forecast(RoutingContext context) {
+    public Future<ForecastAnswer> forecast(RoutingContext context) {
         PublicKey key = key(context);
         Optional<MemberRole> role = role(context);
         if (!peer.spec().membership().isOn()) {
             throw Parameters.bad("key", "this network is open: it has no members");
         }
-        ApiReply.with(context, peer.ask(view -> MemberShape.forecast(view, key, role)), found -> found);
+        return peer.ask(view -> MemberAnswers.forecast(view, key, role));
     }
 
     private static PublicKey key(RoutingContext context) {
@@ -60,7 +62,7 @@ public final class MemberRoutes {
         Optional<MemberRole> role = Arrays.stream(MemberRole.values())
                 .filter(known -> known.word().equals(text))
                 .findFirst();
-        if (role.isEmpty() && !MemberShape.NO_ROLE.equals(text)) {
+        if (role.isEmpty() && !Slug.of(RoleName.NONE).equals(text)) {
             throw Parameters.bad("role", "role is required: member, validator, admin, or none for a removal");
         }
         return role;

@@ -1,30 +1,42 @@
 package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import org.kindling.api.chain.Assessment;
+import org.kindling.api.chain.BlocksAnswer;
+import org.kindling.api.chain.BranchesAnswer;
+import org.kindling.api.chain.FinalityAnswer;
+import org.kindling.api.chain.FinalityTime;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.BlockAnswer;
+import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.MempoolAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.api.link.KnownPeersAnswer;
+import org.kindling.api.link.PeersAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.ConfirmationLabel;
-import org.kindling.peer.shell.api.json.FinalityShape;
-import org.kindling.peer.shell.api.json.JsonShapes;
-import org.kindling.peer.shell.api.json.TransactionLookup;
+import org.kindling.peer.shell.api.answer.ChainAnswers;
+import org.kindling.peer.shell.api.answer.FinalityAnswers;
+import org.kindling.peer.shell.api.answer.LedgerAnswers;
+import org.kindling.peer.shell.api.answer.LinkAnswers;
+import org.kindling.peer.shell.api.answer.StatusAnswers;
+import org.kindling.peer.shell.api.answer.TransactionLookup;
 import org.kindling.peer.shell.api.request.ApiError;
-import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryFilter;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -33,14 +45,14 @@ import org.kindling.protocol.ledger.TwoVotes;
 
 /**
  * Handlers of all requests that only read. Each reads the peer's state between two steps, so a response is consistent;
- * expensive conversions to JSON run outside the peer's thread.
+ * expensive conversions run outside the peer's thread.
  */
 public final class ReadHandlers {
     /** Enough to see whose votes are missing, in all but the largest networks. */
     private static final int VALIDATORS_MAX = 1_000;
 
     private final PeerAccess peer;
-    private final JsonShapes jsonShapes;
+    private final LedgerAnswers ledger;
     private final TransactionLookup lookup;
     private final ReferenceSearch references;
     private final FinalityTimes finalityTimes;
@@ -48,57 +60,47 @@ public final class ReadHandlers {
     public ReadHandlers(PeerAccess peer, FinalityTimes finalityTimes) {
         this.peer = peer;
         this.finalityTimes = finalityTimes;
-        this.jsonShapes = new JsonShapes(peer.spec());
+        this.ledger = new LedgerAnswers(peer.spec());
         this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
         this.references = new ReferenceSearch(peer);
     }
 
-    public void status(RoutingContext context) {
-        answer(context, view -> JsonShapes.status(view, peer), Function.identity());
+    public Future<StatusAnswer> status() {
+        return peer.ask(view -> StatusAnswers.status(view, peer));
     }
 
-    public void network(RoutingContext context) {
-        ApiReply.json(context, 200, JsonShapes.network(peer.spec()));
+    public Future<NetworkAnswer> network() {
+        return Future.succeededFuture(ChainAnswers.network(peer.spec()));
     }
 
-    public void peers(RoutingContext context) {
-        answer(
-                context,
-                view -> view.links().stream()
-                        .map(link -> JsonShapes.link(link, peer.sentBytes(link.id())))
-                        .toList(),
-                links -> new JsonObject().put("peers", new JsonArray(links)));
+    public Future<PeersAnswer> peers() {
+        return peer.ask(view -> new PeersAnswer(view.links().stream()
+                .map(link -> LinkAnswers.link(link, peer.sentBytes(link.id())))
+                .toList()));
     }
 
-    public void knownPeers(RoutingContext context) {
+    public Future<KnownPeersAnswer> knownPeers(RoutingContext context) {
         int count = Parameters.count(context);
-        answer(context, view -> view.knownPeers(count), known -> {
-            JsonArray peers = new JsonArray();
-            known.forEach(each -> peers.add(JsonShapes.knownPeer(each, peer.connectionFailures())));
-            return new JsonObject().put("peers", peers);
-        });
+        return peer.ask(view -> view.knownPeers(count))
+                .map(known -> LinkAnswers.knownPeers(known, peer.connectionFailures()));
     }
 
-    public void branches(RoutingContext context) {
+    public Future<BranchesAnswer> branches(RoutingContext context) {
         int count = Parameters.count(context);
-        answer(context, view -> view.branches(count), branches -> {
-            JsonArray list = new JsonArray();
-            branches.forEach(branch -> list.add(JsonShapes.branch(branch)));
-            return new JsonObject().put("branches", list);
-        });
+        return peer.ask(view -> view.branches(count)).map(ChainAnswers::branches);
     }
 
-    public void discovery(RoutingContext context) {
-        answer(context, view -> JsonShapes.discovery(view, peer.connectionFailures()), Function.identity());
+    public Future<DiscoveryAnswer> discovery() {
+        return peer.ask(view -> LinkAnswers.discovery(view, peer.connectionFailures()));
     }
 
-    public void head(RoutingContext context) {
-        answer(context, JsonShapes::head, Function.identity());
+    public Future<HeadAnswer> head() {
+        return peer.ask(ChainAnswers::head);
     }
 
-    public void finality(RoutingContext context) {
+    public Future<FinalityAnswer> finality(RoutingContext context) {
         int count = Parameters.count(context, VALIDATORS_MAX);
-        answer(context, view -> FinalityShape.whole(view, count, jsonShapes), Function.identity());
+        return peer.ask(view -> FinalityAnswers.whole(view, count));
     }
 
     private record Waiting(int size, List<Explained> transactions, Optional<MempoolPage.Position> next) {
@@ -115,43 +117,46 @@ public final class ReadHandlers {
     /** @param reference what the payment is for */
     private record Explained(Transaction transaction, Optional<String> reference) {}
 
-    public void mempool(RoutingContext context) {
+    public Future<MempoolAnswer> mempool(RoutingContext context) {
         int count = Parameters.count(context);
         Optional<MempoolPage.Position> after = Parameters.mempoolCursor(context, "after");
-        answer(context, view -> Waiting.of(view, view.mempool(after, count)), waiting -> {
-            JsonArray transactions = new JsonArray();
-            waiting.transactions()
-                    .forEach(each -> transactions.add(jsonShapes.transaction(each.transaction(), each.reference())));
-            JsonObject shape = new JsonObject().put("size", waiting.size()).put("transactions", transactions);
-            waiting.next().ifPresent(next -> shape.put("next", next.feeRate() + "." + next.arrival()));
-            return shape;
-        });
+        return peer.ask(view -> Waiting.of(view, view.mempool(after, count)))
+                .map(waiting -> new MempoolAnswer(
+                        waiting.size(),
+                        waiting.transactions().stream()
+                                .map(each -> ledger.transaction(each.transaction(), each.reference()))
+                                .toList(),
+                        waiting.next().map(next -> next.feeRate() + "." + next.arrival())));
     }
 
-    public void blocks(RoutingContext context) {
+    public Future<BlocksAnswer> blocks(RoutingContext context) {
         int count = Parameters.count(context);
         Optional<Height> from = Parameters.height(context, "from");
-        answer(context, view -> headers(view, from, count), headers -> {
-            JsonArray blocks = new JsonArray();
-            headers.forEach(known ->
-                    blocks.add(finalityTimes.on(known.confirmationLabel().on(jsonShapes.header(known.header())))));
-            return new JsonObject().put("blocks", blocks);
-        });
+        return peer.ask(view -> headers(view, from, count))
+                .map(headers ->
+                        new BlocksAnswer(headers.stream().map(this::entry).toList()));
     }
 
-    private record Labelled(BlockHeader header, ConfirmationLabel confirmationLabel) {
-        static Labelled of(PeerView view, BlockHeader header) {
-            return new Labelled(header, ConfirmationLabel.of(view, header.height(), header.id()));
+    private BlocksAnswer.Entry entry(Assessed known) {
+        return new BlocksAnswer.Entry(
+                ChainAnswers.header(known.header(), peer.spec()),
+                known.assessment(),
+                finalityTimes.of(known.header().height(), known.assessment()));
+    }
+
+    private record Assessed(BlockHeader header, Assessment assessment) {
+        static Assessed of(PeerView view, BlockHeader header) {
+            return new Assessed(header, ChainAnswers.assessment(view, header.height(), header.id()));
         }
     }
 
-    private static List<Labelled> headers(PeerView view, Optional<Height> from, int count) {
-        List<Labelled> headers = new ArrayList<>();
+    private static List<Assessed> headers(PeerView view, Optional<Height> from, int count) {
+        List<Assessed> headers = new ArrayList<>();
         long head = view.head().height().value();
         long top = Math.min(from.map(Height::value).orElse(head), head);
         for (long height = top; height >= 0 && headers.size() < count; height--) {
             view.headerAt(Height.of(height))
-                    .map(header -> Labelled.of(view, header))
+                    .map(header -> Assessed.of(view, header))
                     .ifPresent(headers::add);
         }
         return headers;
@@ -159,88 +164,71 @@ public final class ReadHandlers {
 
     /**
      * @param guilty validators that this block proves to have signed contradicting votes
-     * @param confirmationLabel null for a block that is not on the best chain
+     * @param assessment empty for a block that is not on the best chain
      */
     private record Found(
             BlockHeader header,
             List<Transaction> transactions,
             List<PublicKey> guilty,
-            @Nullable ConfirmationLabel confirmationLabel) {}
+            Optional<Assessment> assessment) {}
 
     /** By height on the best chain, or by id on any branch. */
-    public void block(RoutingContext context) {
+    public Future<BlockAnswer> block(RoutingContext context) {
         String reference = context.pathParam("ref");
         Optional<Height> height = Parameters.heightIn(reference);
         Optional<Hash> id = height.isPresent()
                 ? Optional.empty()
                 : Optional.of(Parameters.hash(context, "ref", "a height, nor the id of a block"));
-        answer(
-                context,
-                view -> height.isPresent()
+        return peer.ask(view -> height.isPresent()
                         ? height.flatMap(view::headerAt).flatMap(header -> found(view, header))
-                        : id.flatMap(view::header).flatMap(header -> found(view, header)),
-                found -> shape(found.orElseThrow(() -> ApiError.UNKNOWN_BLOCK.rejection(reference))));
+                        : id.flatMap(view::header).flatMap(header -> found(view, header)))
+                .map(found -> answer(found.orElseThrow(() -> ApiError.UNKNOWN_BLOCK.rejection(reference))));
     }
 
     private static Optional<Found> found(PeerView view, BlockHeader header) {
-        ConfirmationLabel confirmationLabel =
-                view.isOnBestChain(header.id()) ? ConfirmationLabel.of(view, header.height(), header.id()) : null;
+        Optional<Assessment> assessment = view.isOnBestChain(header.id())
+                ? Optional.of(ChainAnswers.assessment(view, header.height(), header.id()))
+                : Optional.empty();
         if (header.height().isGenesis()) {
-            return Optional.of(new Found(header, List.of(), List.of(), confirmationLabel));
+            return Optional.of(new Found(header, List.of(), List.of(), assessment));
         }
         return view.block(header.id())
                 .map(block -> new Found(
                         header,
                         block.transactions(),
                         block.votes().guilt().stream().map(TwoVotes::validator).toList(),
-                        confirmationLabel));
+                        assessment));
     }
 
-    private JsonObject shape(Found found) {
-        JsonObject shape = jsonShapes
-                .header(found.header())
-                .put("transactions", jsonShapes.transactions(found.transactions()))
-                .put("onBestChain", found.confirmationLabel() != null);
-        if (!found.guilty().isEmpty()) {
-            shape.put(
-                    "guilty",
-                    new JsonArray(found.guilty().stream().map(PublicKey::hex).toList()));
-        }
-        return found.confirmationLabel() == null
-                ? shape
-                : finalityTimes.on(found.confirmationLabel().on(shape));
+    private BlockAnswer answer(Found found) {
+        return new BlockAnswer(
+                ChainAnswers.header(found.header(), peer.spec()),
+                found.transactions().stream()
+                        .map(transaction -> ledger.transaction(transaction, Optional.empty()))
+                        .toList(),
+                /* onBestChain= */ found.assessment().isPresent(),
+                found.guilty().isEmpty() ? Optional.empty() : Optional.of(found.guilty()),
+                found.assessment(),
+                found.assessment()
+                        .map(assessment -> finalityTimes.of(found.header().height(), assessment))
+                        .orElse(FinalityTime.NONE));
     }
 
     /** Pending here, or in a block. */
-    public void transaction(RoutingContext context) {
+    public Future<TransactionAnswer> transaction(RoutingContext context) {
         Hash id = Parameters.hash(context, "id", "a transaction id");
-        ApiReply.with(
-                context,
-                lookup.of(id)
-                        .map(found -> found.orElseThrow(() -> ApiError.UNKNOWN_TRANSACTION.rejection(id.hex())))
-                        .compose(this::described),
-                Function.identity());
+        return lookup.of(id)
+                .map(found -> found.orElseThrow(() -> ApiError.UNKNOWN_TRANSACTION.rejection(id.hex())))
+                .compose(found ->
+                        references.of(found).map(reference -> ledger.status(found, reference, finalityTimes::of)));
     }
 
-    private Future<JsonObject> described(TransactionLookup.Status found) {
-        return references.of(found).map(reference -> {
-            JsonObject shape = finalityTimes.on(jsonShapes.status(found));
-            reference.ifPresent(text -> shape.put("reference", text));
-            return shape;
-        });
-    }
-
-    private record Holding(Account account, long nextNonce) {}
-
-    public void account(RoutingContext context) {
+    public Future<AccountAnswer> account(RoutingContext context) {
         Address address = address(context);
-        answer(
-                context,
-                view -> new Holding(view.account(address), view.nextNonce(address)),
-                holding -> jsonShapes.account(address, holding.account(), holding.nextNonce()));
+        return peer.ask(view -> ledger.account(address, view.account(address), view.nextNonce(address)));
     }
 
-    public void history(RoutingContext context) {
+    public Future<HistoryAnswer> history(RoutingContext context) {
         Address address = address(context);
         int count = Parameters.count(context);
         HistoryFilter filter = Parameters.historyFilter(context);
@@ -248,20 +236,14 @@ public final class ReadHandlers {
         ChainPosition before = cursor.or(() ->
                         Parameters.heightBesideCursor(context, "before").map(height -> new ChainPosition(height, 0)))
                 .orElse(ChainPosition.END);
-        ApiReply.with(
-                context,
-                IndexAnswer.complete(
+        return IndexAnswer.complete(
                         peer,
                         index -> index.page(address, filter, count, before, cursor.isEmpty()),
-                        (view, page) -> page.value()),
-                page -> jsonShapes.history(address, page));
+                        (view, page) -> page.value())
+                .map(page -> ledger.history(address, page));
     }
 
     private Address address(RoutingContext context) {
         return Parameters.address(context, peer.spec().addressPrefix());
-    }
-
-    private <T> void answer(RoutingContext context, Function<PeerView, T> question, Function<T, JsonObject> shape) {
-        ApiReply.with(context, peer.ask(question), shape);
     }
 }

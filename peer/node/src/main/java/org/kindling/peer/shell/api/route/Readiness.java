@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +10,7 @@ import org.kindling.http.Problem;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.PauseShape;
+import org.kindling.peer.shell.api.answer.PauseAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.peer.shell.diagnosis.NoMember;
@@ -67,7 +68,7 @@ public final class Readiness {
             boolean hasBlocks,
             int links,
             int known,
-            Optional<String> pausedUntil,
+            Optional<Instant> pausedUntil,
             Optional<NoMember> shutOut) {
         static Observation of(PeerView view) {
             return new Observation(
@@ -75,7 +76,7 @@ public final class Readiness {
                     !view.head().height().isGenesis(),
                     view.links().size(),
                     view.neighbourhood().known(),
-                    PauseShape.until(view),
+                    PauseAnswers.until(view),
                     NoMember.of(view).filter(refused -> view.spec().membership().isPrivate()));
         }
     }
@@ -98,7 +99,7 @@ public final class Readiness {
             throw ApiError.ISOLATED.rejection(observed.known());
         }
         observed.pausedUntil().ifPresent(until -> {
-            throw PauseShape.rejection(until);
+            throw PauseAnswers.rejection(until);
         });
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.TransactionLookup.Status;
+import org.kindling.peer.shell.api.answer.TransactionLookup.Status;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.protocol.ledger.Block;

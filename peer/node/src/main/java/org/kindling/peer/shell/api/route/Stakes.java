@@ -1,20 +1,20 @@
 package org.kindling.peer.shell.api.route;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.kindling.api.ledger.StakeAnswer;
+import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.ExitShape;
+import org.kindling.peer.shell.api.answer.ExitAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
-import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.disk.ChainPosition;
@@ -49,23 +49,21 @@ public final class Stakes {
             List<Leaving> leaving,
             boolean isGuilty,
             PeerView.Exit exit,
-            Optional<JsonObject> shownExit) {}
+            Optional<ValidatorExit> shownExit) {}
 
-    /** Responds with the stake of the address on the validator in the path. */
-    public void stake(RoutingContext context) {
+    /** The stake of the address on the validator in the path. */
+    public Future<StakeAnswer> stake(RoutingContext context) {
         if (!spec.voting().isOn()) {
             throw ApiError.NO_VALIDATORS.rejection();
         }
         Address owner = Parameters.address(context, spec.addressPrefix());
         PublicKey validator = new PublicKey(
                 Parameters.hash(context, "validator", "the key of a validator").bytes());
-        ApiReply.with(
-                context,
-                IndexAnswer.complete(
+        return IndexAnswer.complete(
                         peer,
                         index -> index.history(Bond.of(owner, validator), LINES_MAX, ChainPosition.END),
-                        (view, lines) -> holding(view, owner, validator, lines)),
-                holding -> shape(owner, validator, holding));
+                        (view, lines) -> holding(view, owner, validator, lines))
+                .map(holding -> answer(owner, validator, holding));
     }
 
     private static Holding holding(
@@ -94,33 +92,28 @@ public final class Stakes {
                 leaving,
                 StakeTransfer.isGuilty(view::account, validator),
                 exit,
-                ExitShape.of(view, exit));
+                ExitAnswers.of(view, exit));
     }
 
-    private JsonObject shape(Address owner, PublicKey validator, Holding holding) {
-        JsonArray leaving = new JsonArray();
+    private StakeAnswer answer(Address owner, PublicKey validator, Holding holding) {
+        List<StakeAnswer.Leaving> leaving = new ArrayList<>();
         for (Leaving part : holding.leaving()) {
             Height free = rules.firstFree(part.unstaked());
             long blocks = Math.max(0, free.value() - holding.head().value() - 1);
-            leaving.add(new JsonObject()
-                    .put("unstakedAt", part.unstaked().value())
-                    .put("units", part.units().units())
-                    .put("due", part.due().units())
-                    .put("freeAt", free.value())
-                    .put("secondsLeft", seconds(blocks)));
+            leaving.add(new StakeAnswer.Leaving(
+                    part.unstaked().value(), part.units().units(), part.due().units(), free.value(), seconds(blocks)));
         }
-        JsonObject shape = new JsonObject()
-                .put("address", owner.text(spec.addressPrefix()))
-                .put("validator", validator.hex())
-                .put("staked", holding.staked().units())
-                .put("leastStake", spec.voting().staking().least().units())
-                .put("lockedSeconds", seconds(spec.voting().staking().lockedBlocks()))
-                .put("leaving", leaving)
-                .put("isGuilty", holding.isGuilty())
-                .put("stakedByAll", holding.exit().stake().units())
-                .put("exitSeconds", ExitShape.seconds(holding.exit()));
-        holding.shownExit().ifPresent(exit -> shape.put("exit", exit));
-        return shape;
+        return new StakeAnswer(
+                owner.text(spec.addressPrefix()),
+                validator,
+                holding.staked().units(),
+                spec.voting().staking().least().units(),
+                seconds(spec.voting().staking().lockedBlocks()),
+                leaving,
+                Optional.of(holding.isGuilty()),
+                /* stakedByAll= */ Optional.of(holding.exit().stake().units()),
+                Optional.of(ExitAnswers.seconds(holding.exit())),
+                holding.shownExit());
     }
 
     private long seconds(long blocks) {

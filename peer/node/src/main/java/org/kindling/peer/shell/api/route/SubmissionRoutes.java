@@ -2,7 +2,6 @@ package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -13,11 +12,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ledger.SubmitAllAnswer;
+import org.kindling.api.ledger.SubmitAllRequest;
+import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.api.ledger.SubmitRequest;
+import org.kindling.api.ledger.SubmitResult;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.TransactionLookup;
+import org.kindling.peer.shell.api.answer.TransactionLookup;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.IndexAnswer;
@@ -31,8 +35,6 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** Handler of submitted transactions, one or many in a request. */
 public final class SubmissionRoutes {
-    /** Transactions in one request. */
-    public static final int TRANSACTIONS_MAX = 1_000;
 
     private static final String FORM = "{\"transaction\": \"...\"} with the canonical bytes in Base64";
     /** Allows for a slow disk. */
@@ -54,7 +56,7 @@ public final class SubmissionRoutes {
 
     /** What becomes of one transaction. */
     private sealed interface Answer {
-        record Taken(int status, String id, String level) implements Answer {}
+        record Taken(int status, SubmitAnswer answer) implements Answer {}
 
         record Refused(Problem problem) implements Answer {}
     }
@@ -71,7 +73,7 @@ public final class SubmissionRoutes {
         }
         submit(context, body).onSuccess(answer -> {
             if (answer instanceof Answer.Taken taken) {
-                ApiReply.json(context, taken.status(), json(taken));
+                ApiReply.json(context, taken.status(), taken.answer());
             } else if (answer instanceof Answer.Refused refused) {
                 refused.problem().answer(context);
             }
@@ -79,30 +81,27 @@ public final class SubmissionRoutes {
     }
 
     private void submitAll(RoutingContext context, JsonArray items) {
-        if (items.isEmpty() || items.size() > TRANSACTIONS_MAX) {
-            throw Parameters.badBody(
-                    "an array has from 1 to " + TRANSACTIONS_MAX + " elements: send [" + FORM + ", ...]");
+        if (items.isEmpty() || items.size() > SubmitAllRequest.TRANSACTIONS_MAX) {
+            throw Parameters.badBody("an array has from 1 to " + SubmitAllRequest.TRANSACTIONS_MAX + " elements: send ["
+                    + FORM + ", ...]");
         }
         List<Future<Answer>> answers = new ArrayList<>(items.size());
         for (int i = 0; i < items.size(); i++) {
             answers.add(submit(context, items.getValue(i)));
         }
-        Future.join(answers).onComplete(all -> {
-            JsonArray response = new JsonArray();
-            answers.forEach(answer -> response.add(item(answer.result())));
-            ApiReply.end(context, 200, "application/json", response.encode());
-        });
+        Future.join(answers)
+                .onComplete(all -> ApiReply.json(
+                        context,
+                        200,
+                        new SubmitAllAnswer(answers.stream()
+                                .map(answer -> result(answer.result()))
+                                .toList())));
     }
 
-    private static JsonObject item(Answer answer) {
-        if (answer instanceof Answer.Taken taken) {
-            return json(taken).put("status", taken.status());
-        }
-        return ((Answer.Refused) answer).problem().json();
-    }
-
-    private static JsonObject json(Answer.Taken taken) {
-        return new JsonObject().put("id", taken.id()).put("level", taken.level());
+    private static SubmitResult result(Answer answer) {
+        return answer instanceof Answer.Taken taken
+                ? new SubmitResult.Accepted(taken.answer(), taken.status())
+                : new SubmitResult.Refused(ApiError.details(((Answer.Refused) answer).problem()));
     }
 
     /** Never fails. */
@@ -166,9 +165,7 @@ public final class SubmissionRoutes {
     }
 
     private static Transaction transaction(@Nullable Object item) {
-        if (!(item instanceof JsonObject object && object.getValue("transaction") instanceof String base64)) {
-            throw Parameters.badBody("send " + FORM);
-        }
+        String base64 = Parameters.request(item, SubmitRequest.class, FORM).transaction();
         try {
             return LedgerReader.transaction(Base64.getDecoder().decode(base64));
         } catch (MalformedException e) {
@@ -183,12 +180,12 @@ public final class SubmissionRoutes {
         return verdict.fold(new Verdict.Cases<Answer>() {
             @Override
             public Answer accepted(Verdict.Accepted accepted) {
-                return new Answer.Taken(202, transaction.id().hex(), "logged");
+                return new Answer.Taken(202, new SubmitAnswer(transaction.id(), SubmitAnswer.Level.LOGGED));
             }
 
             @Override
             public Answer alreadyKnown(Verdict.AlreadyKnown known) {
-                return new Answer.Taken(200, transaction.id().hex(), "known");
+                return new Answer.Taken(200, new SubmitAnswer(transaction.id(), SubmitAnswer.Level.KNOWN));
             }
 
             @Override

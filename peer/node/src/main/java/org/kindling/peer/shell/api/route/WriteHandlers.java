@@ -1,17 +1,19 @@
 package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.Optional;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.link.ManualPeerAnswer;
+import org.kindling.api.status.InstructionAnswer;
+import org.kindling.api.status.MiningAnswer;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.json.JsonShapes;
 import org.kindling.peer.shell.api.request.ApiError;
-import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.protocol.identity.Endpoint;
 
@@ -24,32 +26,29 @@ public final class WriteHandlers {
         this.peer = peer;
     }
 
-    public void addPeer(RoutingContext context) {
-        Endpoint endpoint = endpoint(context);
-        ApiReply.with(context, take(new Instruction.Befriend(endpoint)), done -> manual(endpoint, true));
+    public Future<ManualPeerAnswer> addPeer(RoutingContext context) {
+        Endpoint endpoint =
+                endpoint(Parameters.body(context, PeerRoutes.ADD_PEER, FRIEND).endpoint());
+        return take(new Instruction.Befriend(endpoint)).map(new ManualPeerAnswer(endpoint.toString(), true));
     }
 
-    public void removePeer(RoutingContext context) {
+    public Future<ManualPeerAnswer> removePeer(RoutingContext context) {
         Endpoint endpoint = Parameters.endpoint(context);
-        ApiReply.with(context, take(new Instruction.Unfriend(endpoint)), done -> manual(endpoint, false));
+        return take(new Instruction.Unfriend(endpoint)).map(new ManualPeerAnswer(endpoint.toString(), false));
     }
 
-    private static JsonObject manual(Endpoint endpoint, boolean isManual) {
-        return new JsonObject().put("endpoint", endpoint.toString()).put("manual", isManual);
+    public Future<MiningAnswer> startMining() {
+        return take(new Instruction.StartMining()).map(new MiningAnswer(true));
     }
 
-    public void startMining(RoutingContext context) {
-        ApiReply.with(context, take(new Instruction.StartMining()), done -> new JsonObject().put("mining", true));
-    }
-
-    public void stopMining(RoutingContext context) {
-        ApiReply.with(context, take(new Instruction.StopMining()), done -> new JsonObject().put("mining", false));
+    public Future<MiningAnswer> stopMining() {
+        return take(new Instruction.StopMining()).map(new MiningAnswer(false));
     }
 
     /** The same four changes under their earlier names. */
-    public void instruct(RoutingContext context) {
+    public Future<InstructionAnswer> instruct(RoutingContext context) {
         String name = context.pathParam("name");
-        ApiReply.with(context, take(instruction(context, name)), done -> new JsonObject().put("instruction", name));
+        return take(instruction(context, name)).map(new InstructionAnswer(name));
     }
 
     private Future<Void> take(Instruction instruction) {
@@ -69,8 +68,8 @@ public final class WriteHandlers {
      * would go unnoticed.
      */
     private Future<Void> befriend(Instruction.Befriend befriend, Optional<Ban> against) {
-        return against.map(ban -> Future.<Void>failedFuture(
-                        ApiError.BANNED.rejection(ban.whom(), JsonShapes.time(ban.untilMillis()))))
+        return against.map(ban -> Future.<Void>failedFuture(ApiError.BANNED.rejection(
+                        ban.whom(), Instant.ofEpochMilli(ban.untilMillis()).toString())))
                 .orElseGet(() -> peer.instruct(befriend));
     }
 
@@ -85,7 +84,12 @@ public final class WriteHandlers {
     }
 
     private static Endpoint endpoint(RoutingContext context) {
-        String text = Parameters.field(context, "endpoint", FRIEND);
+        return endpoint(Parameters.body(context, PeerRoutes.INSTRUCT, FRIEND)
+                .endpoint()
+                .orElseThrow(() -> Parameters.badBody("send " + FRIEND)));
+    }
+
+    private static Endpoint endpoint(String text) {
         try {
             return Endpoint.parse(text);
         } catch (IllegalArgumentException e) {

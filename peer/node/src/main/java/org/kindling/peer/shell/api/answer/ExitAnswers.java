@@ -1,25 +1,24 @@
-package org.kindling.peer.shell.api.json;
+package org.kindling.peer.shell.api.answer;
 
-import io.vertx.core.json.JsonObject;
 import java.util.Optional;
+import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.AbsentKey;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.Slug;
 import org.kindling.protocol.ledger.Amount;
 
-/** How long a validator that has withdrawn its stake must still vote, as JSON. */
-public final class ExitShape {
+/** How long a validator that has withdrawn its stake must still vote. */
+public final class ExitAnswers {
     private static final long MILLIS = 1_000;
 
-    private ExitShape() {}
+    private ExitAnswers() {}
 
     /**
      * For the validator of this peer; empty if it has a stake, or never had one.
      *
      * @param absent the key that has voted here, if that is not the present one
      */
-    static Optional<JsonObject> own(PeerView view, Optional<AbsentKey> absent) {
+    static Optional<ValidatorExit> own(PeerView view, Optional<AbsentKey> absent) {
         PeerView.Exit own = isShutOut(view)
                 ? new PeerView.Exit(PeerView.Exit.Stage.DONE, Amount.ZERO, 0)
                 : view.exit(view.ownValidator().key());
@@ -40,13 +39,17 @@ public final class ExitShape {
     }
 
     /** Empty while the validator has a stake. */
-    public static Optional<JsonObject> of(PeerView view, PeerView.Exit exit) {
-        if (exit.stage() == PeerView.Exit.Stage.STAYS) {
-            return Optional.empty();
-        }
-        JsonObject shape = new JsonObject().put("state", Slug.of(exit.stage())).put("words", words(view, exit));
-        return Optional.of(
-                exit.stage() == PeerView.Exit.Stage.NEEDED ? shape.put("secondsLeft", seconds(exit)) : shape);
+    public static Optional<ValidatorExit> of(PeerView view, PeerView.Exit exit) {
+        Optional<ValidatorExit.State> state = switch (exit.stage()) {
+            case STAYS -> Optional.empty();
+            case NEEDED -> Optional.of(ValidatorExit.State.NEEDED);
+            case LAST -> Optional.of(ValidatorExit.State.LAST);
+            case DONE -> Optional.of(ValidatorExit.State.DONE);
+        };
+        return state.map(known -> new ValidatorExit(
+                known,
+                words(view, exit),
+                known == ValidatorExit.State.NEEDED ? Optional.of(seconds(exit)) : Optional.empty()));
     }
 
     /** Rounded up. */

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.json;
+package org.kindling.peer.shell.api.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.api.ApiFixture;
 import org.kindling.peer.shell.api.RawResponse;
-import org.kindling.peer.shell.api.json.TransactionLookup.Indexed;
-import org.kindling.peer.shell.api.json.TransactionLookup.Status;
+import org.kindling.peer.shell.api.answer.TransactionLookup.Indexed;
+import org.kindling.peer.shell.api.answer.TransactionLookup.Status;
 import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.json;
+package org.kindling.peer.shell.api.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.PeerView.Punctuality;
 
 /** When a peer reports that it cannot keep up with slots of two seconds. */
-final class LoadShapeTest {
+final class LoadAnswersTest {
     @Test
     void anIdlePeerKeepsUpEvenIfTheBlocksOfOthersAreLate() {
         assertThat(keepsUp(3, 40)).isTrue();
@@ -21,6 +21,6 @@ final class LoadShapeTest {
     }
 
     private static boolean keepsUp(long waitMillis, long delayMillis) {
-        return LoadShape.isKeepingUp(2_000, waitMillis, new Punctuality(32, delayMillis, 0, 0));
+        return LoadAnswers.isKeepingUp(2_000, waitMillis, new Punctuality(32, delayMillis, 0, 0));
     }
 }

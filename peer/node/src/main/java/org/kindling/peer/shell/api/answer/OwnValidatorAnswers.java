@@ -1,13 +1,14 @@
-package org.kindling.peer.shell.api.json;
+package org.kindling.peer.shell.api.answer;
 
-import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Optional;
+import org.kindling.api.status.OwnValidatorStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.Slug;
 
-/** Whether this peer votes as a validator and, if it has a stake but does not vote, why and what to do, as JSON. */
-final class OwnValidatorShape {
-    private OwnValidatorShape() {}
+/** Whether this peer votes as a validator and, if it has a stake but does not vote, why and what to do. */
+final class OwnValidatorAnswers {
+    private OwnValidatorAnswers() {}
 
     /** Why it does not vote; the names are those of the events that report it. */
     private enum Obstacle {
@@ -83,26 +84,25 @@ final class OwnValidatorShape {
     }
 
     /** Empty if its key has no stake and was not proven guilty, or if the network has removed it. */
-    static Optional<JsonObject> of(PeerView view) {
+    static Optional<OwnValidatorStatus> of(PeerView view) {
         PeerView.OwnValidator own = view.ownValidator();
-        if (own.stake().isZero() && !own.isGuilty() || ExitShape.isShutOut(view)) {
+        if (own.stake().isZero() && !own.isGuilty() || ExitAnswers.isShutOut(view)) {
             return Optional.empty();
         }
-        JsonObject shape = new JsonObject().put("key", own.key().hex()).put("share", own.share());
-        return Optional.of(Obstacle.of(own)
-                .map(obstacle -> silent(shape, obstacle, own.silentUntilMillis())
-                        .put("remedy", view.spec().membership().isOn() ? obstacle.remedyIfAppointed : obstacle.remedy))
-                .orElseGet(() -> shape.put("votes", true).put("words", "votes")));
-    }
-
-    private static JsonObject silent(JsonObject shape, Obstacle obstacle, long untilMillis) {
-        String until = "";
-        if (obstacle == Obstacle.SIGNED_AHEAD) {
-            shape.put("until", JsonShapes.time(untilMillis));
-            until = " until " + JsonShapes.time(untilMillis);
-        }
-        return shape.put("votes", false)
-                .put("words", "does not vote" + until + ": " + obstacle.text)
-                .put("reason", Slug.of(obstacle));
+        Optional<Obstacle> obstacle = Obstacle.of(own);
+        Optional<Instant> until = obstacle.filter(Obstacle.SIGNED_AHEAD::equals)
+                .map(ahead -> Instant.ofEpochMilli(own.silentUntilMillis()));
+        String words = obstacle.map(known ->
+                        "does not vote" + until.map(time -> " until " + time).orElse("") + ": " + known.text)
+                .orElse("votes");
+        boolean isAppointed = view.spec().membership().isOn();
+        return Optional.of(new OwnValidatorStatus(
+                own.key(),
+                own.share(),
+                until,
+                /* votes= */ obstacle.isEmpty(),
+                words,
+                obstacle.map(Slug::of),
+                obstacle.map(known -> isAppointed ? known.remedyIfAppointed : known.remedy)));
     }
 }

@@ -1,7 +1,8 @@
-package org.kindling.peer.shell.api.json;
+package org.kindling.peer.shell.api.answer;
 
 import io.vertx.core.Future;
 import java.util.Optional;
+import org.kindling.api.chain.Assessment;
 import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.PeerView;
@@ -63,9 +64,9 @@ public final class TransactionLookup {
 
     /**
      * @param timeMillis time of the block
-     * @param confirmationLabel how far the block is confirmed
+     * @param assessment how far the block is confirmed
      */
-    public record Place(Hash block, Height height, long timeMillis, ConfirmationLabel confirmationLabel) {}
+    public record Place(Hash block, Height height, long timeMillis, Assessment assessment) {}
 
     record Indexed(Optional<Location> location, Height reach) {}
 
@@ -117,6 +118,6 @@ public final class TransactionLookup {
     private static Status settled(PeerView view, Transaction transaction, Hash block, Height height) {
         long timeMillis = view.header(block).orElseThrow().timeMillis();
         return new Status.InBlock(
-                transaction, new Place(block, height, timeMillis, ConfirmationLabel.of(view, height, block)));
+                transaction, new Place(block, height, timeMillis, ChainAnswers.assessment(view, height, block)));
     }
 }

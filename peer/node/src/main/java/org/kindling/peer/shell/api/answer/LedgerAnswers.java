@@ -1,0 +1,150 @@
+package org.kindling.peer.shell.api.answer;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.kindling.api.chain.Assessment;
+import org.kindling.api.chain.Confirmation;
+import org.kindling.api.chain.FinalityTime;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.peer.boundary.Delay;
+import org.kindling.peer.boundary.DropReason;
+import org.kindling.peer.shell.disk.ChainPosition;
+import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.peer.shell.disk.HistoryPage;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.Transaction;
+
+/** Transactions and accounts, with the addresses of one network. */
+public final class LedgerAnswers {
+    private final String addressPrefix;
+
+    public LedgerAnswers(NetworkSpec spec) {
+        this.addressPrefix = spec.addressPrefix();
+    }
+
+    String address(Address address) {
+        return address.text(addressPrefix);
+    }
+
+    /** @param reference what the payment is for */
+    public TransactionSummary transaction(Transaction transaction, Optional<String> reference) {
+        Optional<PaymentReference> stored = PaymentReference.in(transaction);
+        return new TransactionSummary(
+                transaction.id(),
+                address(transaction.sender()),
+                transaction.body().nonce(),
+                transaction.body().fee().units(),
+                transaction.body().expiry().value(),
+                transaction.sizeBytes(),
+                transaction.body().payload().fold(new PayloadAnswers(this, transaction)),
+                reference.or(() -> stored.map(PaymentReference::text)));
+    }
+
+    /** @param delay what keeps it out of the next block */
+    private TransactionAnswer pending(TransactionSummary transaction, Delay delay) {
+        return new TransactionAnswer(
+                Optional.of(transaction),
+                transaction.id(),
+                Confirmation.PENDING,
+                Optional.empty(),
+                new TransactionAnswer.Delay(
+                        delay.missingNonce().stream().boxed().findFirst(),
+                        delay.obstacle().map(Fault::slug),
+                        delay.obstacle().map(fault -> delay.isVoid()),
+                        delay.revertedFrom().map(Height::value),
+                        delay.equals(Delay.NONE) ? Optional.empty() : Optional.of(delay.text())),
+                Optional.empty());
+    }
+
+    /**
+     * @param reference what the payment is for
+     * @param times when the block of a height and status became final
+     */
+    public TransactionAnswer status(
+            TransactionLookup.Status status,
+            Optional<String> reference,
+            BiFunction<Height, Assessment, FinalityTime> times) {
+        if (status instanceof TransactionLookup.Status.Pending pending) {
+            return pending(transaction(pending.transaction(), reference), pending.delay());
+        }
+        if (status instanceof TransactionLookup.Status.InBlock included) {
+            TransactionLookup.Place place = included.place();
+            Assessment assessment = place.assessment();
+            return new TransactionAnswer(
+                    Optional.of(transaction(included.transaction(), reference)),
+                    included.transaction().id(),
+                    assessment.status(),
+                    Optional.of(new TransactionAnswer.Inclusion(
+                            place.height().value(),
+                            place.block(),
+                            Optional.of(Instant.ofEpochMilli(place.timeMillis())),
+                            assessment.depth(),
+                            assessment.backing(),
+                            times.apply(place.height(), assessment))),
+                    TransactionAnswer.Delay.NONE,
+                    Optional.empty());
+        }
+        TransactionLookup.Status.Dropped dropped = (TransactionLookup.Status.Dropped) status;
+        DropReason reason = dropped.reason();
+        return new TransactionAnswer(
+                Optional.empty(),
+                dropped.id(),
+                Confirmation.DROPPED,
+                Optional.empty(),
+                TransactionAnswer.Delay.NONE,
+                Optional.of(new TransactionAnswer.Drop(
+                        reason.text(),
+                        Optional.of(reason.fault().slug()),
+                        Optional.of(reason.nonce()),
+                        Optional.of(reason.expiry().value()))));
+    }
+
+    /** @param nextNonce the nonce after all pending transactions of this sender up to the first gap */
+    public AccountAnswer account(Address address, Account account, long nextNonce) {
+        return new AccountAnswer(address(address), account.balance().units(), account.nonce(), nextNonce);
+    }
+
+    public HistoryAnswer history(Address address, HistoryPage page) {
+        return new HistoryAnswer(
+                address(address),
+                page.indexedTo().value(),
+                page.lines().stream().map(this::line).toList(),
+                page.next().map(LedgerAnswers::cursor));
+    }
+
+    private static String cursor(ChainPosition position) {
+        return position.height().value() + "." + position.index();
+    }
+
+    private HistoryAnswer.Line line(HistoryLine line) {
+        HistoryAnswer.Kind kind = switch (line.kind()) {
+            case REWARD -> HistoryAnswer.Kind.REWARD;
+            case TRANSACTION -> HistoryAnswer.Kind.TRANSACTION;
+        };
+        Optional<PaymentReference> stored = line.transaction().flatMap(PaymentReference::in);
+        List<String> recipients = line.to().stream().map(this::address).toList();
+        return new HistoryAnswer.Line(
+                line.position().height().value(),
+                Optional.of(line.time()),
+                line.header().id(),
+                kind,
+                line.subject(),
+                line.sent().units(),
+                line.received().units(),
+                Optional.of(cursor(line.position())),
+                line.from().map(this::address),
+                stored.map(PaymentReference::text).or(line::reference),
+                stored.map(PaymentReference::payment),
+                recipients.isEmpty() ? Optional.empty() : Optional.of(recipients));
+    }
+}

@@ -1,0 +1,58 @@
+package org.kindling.peer.shell.api.answer;
+
+import java.util.Optional;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.AbsentKey;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.diagnosis.DuplicateNode;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.identity.Role;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/** The status of a peer. */
+public final class StatusAnswers {
+    private StatusAnswers() {}
+
+    public static StatusAnswer status(PeerView view, PeerAccess peer) {
+        PeerAccess.Vitals vitals = peer.vitals();
+        NetworkSpec spec = view.spec();
+        PeerView.Sync sync = view.sync();
+        boolean hasMembers = spec.membership().isOn();
+        Optional<AbsentKey> absent = peer.absentKey();
+        Optional<PeerAccess.DiskHealth> disk = peer.diskHealth();
+        return new StatusAnswer(
+                new StatusAnswer.Network(view.network(), spec.name(), spec.addressPrefix()),
+                view.node(),
+                view.self().endpoints().stream().map(Object::toString).toList(),
+                ChainAnswers.head(view),
+                FinalityAnswers.summary(view),
+                new StatusAnswer.Sync(sync.height().value(), sync.target().value(), sync.isCaughtUp()),
+                /* links= */ view.links().size(),
+                /* mining= */ vitals.isMining()
+                        || hasMembers && view.self().content().roles().contains(Role.PRODUCER),
+                /* waiting= */ view.mempoolSize(),
+                LinkAnswers.discovery(view, peer.connectionFailures()),
+                vitals.isStorageFine() ? StatusAnswer.STORAGE_FINE : "refuses to write",
+                /* storageWritable= */ Optional.of(vitals.isStorageFine()),
+                vitals.gossipDropped(),
+                vitals.strangersRefused(),
+                hasMembers ? Optional.of(MemberAnswers.own(view)) : Optional.empty(),
+                OwnValidatorAnswers.of(view),
+                LoadAnswers.of(view, vitals),
+                PauseAnswers.of(view),
+                absent.flatMap(key -> key.report(view)),
+                ExitAnswers.own(view, absent),
+                peer.duplicateNodeSeen()
+                        .map(at -> new StatusAnswer.DuplicateNode(at, DuplicateNode.WORDS, DuplicateNode.REMEDY)),
+                vitals.storageFailure().map(StatusAnswers::storageFailure),
+                disk.map(health -> DiskAnswers.index(health.index(), view.head().height())),
+                disk.map(health -> DiskAnswers.repairs(health.reports())));
+    }
+
+    private static StatusAnswer.StorageFailure storageFailure(Fact.StorageFailed failure) {
+        return new StatusAnswer.StorageFailure(
+                Slug.of(failure.cause()), failure.reason(), failure.cause().remedy());
+    }
+}

@@ -233,7 +233,7 @@ paths:
   /v1/capsule:
     get: {operationId: capsule, summary: "A string with which a new peer joins the network, through the bootstrap peers or trackers in it", responses: {"200": {description: "Capsule", content: {application/json: {schema: {$ref: "#/components/schemas/Capsule"}}}}}}
   /v1/capsule/file:
-    get: {operationId: capsuleFile, summary: "The capsule with the network spec and signed peer records", responses: {"200": {description: "Capsule file", content: {application/octet-stream: {schema: {type: string, format: binary}}}}}}
+    get: {operationId: capsuleFile, summary: "The capsule with the network spec and signed peer records", responses: {"200": {description: "Capsule file", content: {application/octet-stream: {schema: {type: string, format: binary}}}}, "409": {$ref: "#/components/responses/Problem"}}}
   /v1/instructions/{name}:
     post:
       operationId: instruct
@@ -257,7 +257,7 @@ paths:
       operationId: ban
       summary: "Refuse links with a node or host, in both directions, for a time; returns once the ban is on disk"
       security: [{token: []}]
-      requestBody: {content: {application/json: {schema: {type: object, required: [whom, seconds, reason], properties: {whom: {type: string, description: "a node id (40 hex digits), an IP address or a full host name"}, seconds: {type: integer, minimum: 1}, reason: {type: string, maxLength: 200}}}}}}
+      requestBody: {required: true, content: {application/json: {schema: {type: object, required: [whom, seconds, reason], properties: {whom: {type: string, description: "a node id (40 hex digits), an IP address or a full host name"}, seconds: {type: integer, minimum: 1}, reason: {type: string, maxLength: 200}}}}}}
       responses:
         "200": {description: "All current bans", content: {application/json: {schema: {$ref: "#/components/schemas/Bans"}}}}
         "400": {$ref: "#/components/responses/Problem"}
@@ -286,7 +286,7 @@ paths:
       summary: "Facts as they happen, as server-sent events"
       parameters: [{name: event, in: query, description: "Only events with these names, separated by commas", schema: {type: string}}]
       responses:
-        "200": {description: "id: number of the fact since the start; event: verb; data: {verb, level, fields}", content: {text/event-stream: {schema: {type: string}}}}
+        "200": {description: "id: number of the fact since the start; event: verb; data: the schema Event", content: {text/event-stream: {schema: {type: string}}}}
         "503": {$ref: "#/components/responses/Problem"}
   /livez:
     get:
@@ -344,6 +344,15 @@ components:
         missingNonce: {type: integer, minimum: 0, description: "nonce-gap: the nonce to send first"}
         whom: {type: string, description: "banned: the banned host"}
         until: {$ref: "#/components/schemas/Time"}
+      additionalProperties: false
+    Event:
+      type: object
+      description: "the data of one event in /v1/events"
+      required: [verb, level, fields]
+      properties:
+        verb: {type: string, description: "its name, such as accepted-block"}
+        level: {type: string, enum: [debug, info, warn, error]}
+        fields: {type: object, additionalProperties: {type: string}, description: "its values, all as text"}
       additionalProperties: false
     Probe:
       type: object
@@ -438,7 +447,7 @@ components:
       additionalProperties: false
     Status:
       type: object
-      required: [network, node, endpoints, head, finality, sync, links, mining, waiting, discovery, storage, gossipDropped, strangersRefused]
+      required: [network, node, endpoints, head, finality, sync, links, mining, waiting, discovery, storage, storageWritable, gossipDropped, strangersRefused]
       properties:
         network:
           type: object
@@ -454,7 +463,8 @@ components:
         mining: {type: boolean, description: "whether the peer was told or appointed to extend the chain"}
         waiting: {type: integer, minimum: 0, description: "transactions in the mempool"}
         discovery: {$ref: "#/components/schemas/Discovery"}
-        storage: {type: string, enum: [fine, refuses to write]}
+        storage: {type: string, enum: [fine, refuses to write], description: "the same as storageWritable, as text"}
+        storageWritable: {type: boolean, description: "whether the disk accepts writes"}
         storageFailure:
           type: object
           description: "why the disk refuses writes; else absent"
@@ -482,7 +492,7 @@ components:
         membership:
           type: object
           description: "whether this peer is a member; absent in an open network"
-          required: [role, invited]
+          required: [role, invited, access, key, countsAsValidator]
           properties:
             role: {type: string, enum: [none, member, validator, admin]}
             invited: {type: boolean, description: "whether it has an invitation"}
@@ -594,7 +604,7 @@ components:
       additionalProperties: false
     Member:
       type: object
-      required: [key, node, role, changes, admitted, withdrawn]
+      required: [key, node, address, role, changes, admitted, withdrawn]
       properties:
         key: {$ref: "#/components/schemas/Hash"}
         node: {$ref: "#/components/schemas/Node"}
@@ -617,7 +627,7 @@ components:
       additionalProperties: false
     Members:
       type: object
-      required: [rules, members]
+      required: [rules, members, invitations, waiting]
       properties:
         rules: {$ref: "#/components/schemas/MembershipRules"}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
@@ -676,7 +686,7 @@ components:
       additionalProperties: false
     Link:
       type: object
-      required: [node, direction, remote, agent, height, mesh, since]
+      required: [node, direction, remote, agent, height, mesh, since, receivedBytes, sentBytes]
       properties:
         node: {$ref: "#/components/schemas/Node"}
         direction: {type: string, enum: [inbound, outbound]}
@@ -692,7 +702,7 @@ components:
     Refusal:
       type: object
       description: "a failed attempt to connect"
-      required: [endpoint, at, reason, remedy]
+      required: [endpoint, at, reason, remedy, end]
       properties: {endpoint: {type: string}, at: {$ref: "#/components/schemas/Time"}, reason: {type: string}, remedy: {type: string, description: "what to do; empty if there is nothing to do"}, end: {$ref: "#/components/schemas/LinkEnd"}, fault: {type: string, pattern: "^[a-z-]+$", description: "why one of the two peers refused or closed the link"}, failure: {$ref: "#/components/schemas/ConnectionFailure"}}
       additionalProperties: false
     KnownPeers:
@@ -855,7 +865,7 @@ components:
     Block:
       type: object
       description: "status, depth and backing are absent for blocks that are not on the best chain"
-      required: [height, id, parent, time, transactionCount, transactions, stateRoot, producer, onBestChain]
+      required: [height, id, parent, time, transactionCount, transactionRoot, stateRoot, historyRoot, producer, transactions, onBestChain]
       properties:
         height: {$ref: "#/components/schemas/Height"}
         id: {$ref: "#/components/schemas/Hash"}
@@ -1013,7 +1023,7 @@ components:
           type: array
           items:
             type: object
-            required: [height, time, block, kind, id, sent, received]
+            required: [height, time, block, kind, id, sent, received, cursor]
             properties:
               height: {$ref: "#/components/schemas/Height"}
               time: {$ref: "#/components/schemas/Time"}
@@ -1031,7 +1041,7 @@ components:
       additionalProperties: false
     Stake:
       type: object
-      required: [address, validator, staked, leastStake, lockedSeconds, leaving]
+      required: [address, validator, staked, leastStake, lockedSeconds, leaving, isGuilty, stakedByAll, exitSeconds]
       properties:
         address: {type: string}
         validator: {$ref: "#/components/schemas/Hash"}

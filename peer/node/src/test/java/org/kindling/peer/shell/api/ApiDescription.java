@@ -1,27 +1,37 @@
 package org.kindling.peer.shell.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import io.vertx.json.schema.Draft;
 import io.vertx.json.schema.JsonSchema;
 import io.vertx.json.schema.JsonSchemaOptions;
 import io.vertx.json.schema.OutputFormat;
 import io.vertx.json.schema.OutputUnit;
 import io.vertx.json.schema.Validator;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.json.Json;
+import org.kindling.api.problem.ProblemDetails;
 import org.yaml.snakeyaml.Yaml;
 
 /** The OpenAPI document, against which responses are checked. */
 public final class ApiDescription {
     private static final String SCHEMAS = "#/components/schemas/";
-    private static final String PARAMETERS = "#/components/parameters/";
-    private static final String RESPONSES = "#/components/responses/";
 
     private final JsonObject document;
     private final Set<String> seen = new LinkedHashSet<>();
@@ -30,6 +40,31 @@ public final class ApiDescription {
     public ApiDescription(String yaml) {
         Map<String, Object> read = new Yaml().load(yaml);
         document = new JsonObject(read);
+    }
+
+    /** As in the build. */
+    static ApiDescription ofResource() {
+        return new ApiDescription(resource("openapi.yaml"));
+    }
+
+    static String resource(String name) {
+        try (InputStream in = ApiServer.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    JsonObject operation(String method, String path) {
+        return document.getJsonObject("paths").getJsonObject(path).getJsonObject(method.toLowerCase(Locale.ROOT));
+    }
+
+    /** What the part refers to, or else the part itself. */
+    JsonObject resolved(JsonObject part) {
+        String reference = part.getString("$ref");
+        return reference == null
+                ? part
+                : (JsonObject) JsonPointer.from(reference.substring(1)).queryJson(document);
     }
 
     /** Every documented operation: method and path. */
@@ -46,17 +81,10 @@ public final class ApiDescription {
 
     /** The documented query parameters of an operation, sorted. */
     Set<String> queryParameters(String method, String path) {
-        JsonObject operation =
-                document.getJsonObject("paths").getJsonObject(path).getJsonObject(method.toLowerCase(Locale.ROOT));
+        JsonObject operation = operation(method, path);
         Set<String> names = new TreeSet<>();
         for (Object entry : operation.getJsonArray("parameters", new JsonArray())) {
-            JsonObject parameter = (JsonObject) entry;
-            String reference = parameter.getString("$ref");
-            JsonObject resolved = reference == null
-                    ? parameter
-                    : document.getJsonObject("components")
-                            .getJsonObject("parameters")
-                            .getJsonObject(reference.substring(PARAMETERS.length()));
+            JsonObject resolved = resolved((JsonObject) entry);
             if (resolved.getString("in").equals("query")) {
                 names.add(resolved.getString("name"));
             }
@@ -73,12 +101,11 @@ public final class ApiDescription {
      * Fails unless this response is documented for this operation: its status, its type and, if it is JSON, its schema.
      */
     public void holdAgainst(String method, String path, RawResponse answer) {
-        JsonObject operation =
-                document.getJsonObject("paths").getJsonObject(path).getJsonObject(method.toLowerCase(Locale.ROOT));
+        JsonObject operation = operation(method, path);
         JsonObject responses = operation.getJsonObject("responses");
         String type = answer.header("Content-Type").replaceAll(";.*", "");
         assertThat(responses.fieldNames()).as(answer.text()).contains(String.valueOf(answer.status()));
-        JsonObject content = response(responses.getJsonObject(String.valueOf(answer.status())))
+        JsonObject content = resolved(responses.getJsonObject(String.valueOf(answer.status())))
                 .getJsonObject("content");
         assertThat(content.fieldNames()).contains(type);
         if (type.endsWith("json")) {
@@ -86,17 +113,35 @@ public final class ApiDescription {
             assertThat(verdict.getValid())
                     .as("%s %s: %s: %s", method, path, answer.text(), verdict.getErrors())
                     .isTrue();
+            readAsClient(method + " " + path, answer);
         }
         seen.add(method + " " + path);
     }
 
-    private JsonObject response(JsonObject response) {
-        String reference = response.getString("$ref");
-        return reference == null
-                ? response
-                : document.getJsonObject("components")
-                        .getJsonObject("responses")
-                        .getJsonObject(reference.substring(RESPONSES.length()));
+    /** A client that reads the answer as its record loses nothing. */
+    private static void readAsClient(String operation, RawResponse answer) {
+        Class<?> type = answer.status() >= 400
+                ? ProblemDetails.class
+                : routes().filter(route -> route.toString().equals(operation))
+                        .findFirst()
+                        .orElseThrow()
+                        .answer();
+        assertThatCode(() -> assertThat(new JsonObject(
+                                Json.write(Json.read(answer.json().encode(), type))))
+                        .isEqualTo(answer.json()))
+                .as(answer.text())
+                .doesNotThrowAnyException();
+    }
+
+    /** All descriptors of {@link PeerRoutes}. */
+    static Stream<ApiRoute<?, ?>> routes() {
+        return Arrays.stream(PeerRoutes.class.getFields()).map(field -> {
+            try {
+                return (ApiRoute<?, ?>) field.get(null);
+            } catch (IllegalAccessException e) {
+                throw new LinkageError(field + " is not public", e);
+            }
+        });
     }
 
     private OutputUnit validate(JsonObject schema, JsonObject body) {

@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import io.swagger.v3.parser.core.models.SwaggerParseResult;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** Other tools can read the description of the API. */
 final class OpenApiTest {
     @Test
-    void theCommonParserReadsItWithoutMessages() throws Exception {
-        String yaml;
-        try (InputStream in = ApiServer.class.getResourceAsStream("openapi.yaml")) {
-            yaml = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    void theCommonParserReadsItWithoutMessages() {
+        String yaml = ApiDescription.resource("openapi.yaml");
         ParseOptions options = new ParseOptions();
         options.setResolve(true);
 

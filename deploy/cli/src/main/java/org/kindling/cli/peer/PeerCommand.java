@@ -35,7 +35,6 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.api.route.CapsuleMint;
 import org.kindling.protocol.announce.TrackerUrl;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
@@ -395,12 +394,8 @@ public final class PeerCommand implements Runnable {
     private static Optional<StatusAnswer.MissingKey> missingKey(RunningPeer peer) {
         return peer.node()
                 .absentKey()
-                .flatMap(
-                        absent -> Await.result(peer.node().ask(absent::json), "the peer does not report its validator"))
-                .map(key -> new StatusAnswer.MissingKey(
-                        key.getString("words"),
-                        key.getString("remedy"),
-                        Optional.ofNullable(key.getString("key")).map(PublicKey::fromHex)));
+                .flatMap(absent ->
+                        Await.result(peer.node().ask(absent::report), "the peer does not report its validator"));
     }
 
     private static boolean isPrivate(RunningPeer peer) {

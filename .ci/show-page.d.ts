@@ -1,6 +1,6 @@
 // What figures.js uses of show.html, into which it is inserted.
 
-declare const KILLED: number;
+declare const KILLED: Member['state'];
 declare const SERVER: number;
 declare const KINDS: Record<Network['kind'], {name: string, centre?: string}>;
 declare const colours: Record<string, string>;
@@ -8,7 +8,7 @@ declare const events: ShowEvent[];
 declare const founders: number;
 declare const networks: Network[];
 declare const now: number;
-declare const payments: Map<number, number[]>[];
+declare const payments: Map<number, Second>[];
 
 declare function counted(count: number, noun: string): string;
 declare function isFinalityStalled(network: Network): boolean;

@@ -1,7 +1,5 @@
 package org.kindling.bench.cpu;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,15 +27,7 @@ record Batches(Duration length, int count) {
     }
 
     /** Operations per second: median, least and greatest batch. */
-    record Rate(double median, double min, double max) {
-        ObjectNode json() {
-            return JsonNodeFactory.instance
-                    .objectNode()
-                    .put("median", Math.round(median))
-                    .put("min", Math.round(min))
-                    .put("max", Math.round(max));
-        }
-    }
+    record Rate(long median, long min, long max) {}
 
     /** Measures the operation on {@code threads} threads at once. */
     Rate measure(int threads, Operation operation) {
@@ -49,7 +39,10 @@ record Batches(Duration length, int count) {
                 rates.add(batch(pool, threads, operation));
             }
             Collections.sort(rates);
-            return new Rate(new Distribution(rates).median(), rates.get(0), rates.get(count - 1));
+            return new Rate(
+                    Math.round(new Distribution(rates).median()),
+                    Math.round(rates.get(0)),
+                    Math.round(rates.get(count - 1)));
         } finally {
             pool.shutdownNow();
         }

@@ -1,12 +1,11 @@
 package org.kindling.bench.cpu;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.kindling.bench.Rounding;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabPeer;
@@ -43,7 +42,19 @@ public final class LabBench {
         this.seed = seed;
     }
 
-    public ObjectNode run() {
+    /** The figures. */
+    public record Result(
+            int peers,
+            long seed,
+            long virtualSeconds,
+            long height,
+            long steps,
+            double seconds,
+            long stepsPerSecond,
+            long bytesPerPeer,
+            String fingerprint) {}
+
+    public Result run() {
         long bytesBefore = heapBytes();
         Simulation simulation = new Simulation(seed, NetworkConditions.fair());
         simulation.addTracker(TRACKER);
@@ -56,17 +67,16 @@ public final class LabBench {
         simulation.run(virtual);
         double seconds = (System.nanoTime() - start) / 1e9;
         long bytes = heapBytes() - bytesBefore;
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("peers", peers)
-                .put("seed", seed)
-                .put("virtualSeconds", virtual.toSeconds())
-                .put("height", height(simulation))
-                .put("steps", simulation.steps())
-                .put("seconds", Math.round(seconds * 100) / 100.0)
-                .put("stepsPerSecond", Math.round(simulation.steps() / seconds))
-                .put("bytesPerPeer", bytes / peers)
-                .put("fingerprint", simulation.fingerprint());
+        return new Result(
+                peers,
+                seed,
+                virtual.toSeconds(),
+                height(simulation),
+                simulation.steps(),
+                Rounding.hundredths(seconds),
+                Math.round(simulation.steps() / seconds),
+                bytes / peers,
+                simulation.fingerprint());
     }
 
     private NetworkSpec spec(SplittableRandom keys) {

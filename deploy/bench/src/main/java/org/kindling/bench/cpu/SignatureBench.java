@@ -1,11 +1,11 @@
 package org.kindling.bench.cpu;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyEquation;
@@ -42,30 +42,34 @@ public final class SignatureBench {
         }
     }
 
-    /** Returns {@code provider → {raw, rule} → {oneThread, allCores} → {median, min, max}} and the number of cores. */
-    public ObjectNode run() {
+    /** @param verificationsPerSecond by the name of each provider */
+    public record Result(int cores, String best, Map<String, Provider> verificationsPerSecond) {}
+
+    /** The provider alone, and through the rule. */
+    record Provider(Rates raw, Rates rule) {}
+
+    record Rates(Batches.Rate oneThread, Batches.Rate allCores) {}
+
+    public Result run() {
         int cores = Runtime.getRuntime().availableProcessors();
-        ObjectNode result = JsonNodeFactory.instance
-                .objectNode()
-                .put("cores", cores)
-                .put("best", SignatureRule.best().providerName());
-        ObjectNode providers = result.putObject("verificationsPerSecond");
+        Map<String, Provider> providers = new LinkedHashMap<>();
         for (SignatureProvider provider : SignatureRule.available()) {
-            ObjectNode figures = providers.putObject(provider.name());
-            put(figures.putObject("raw"), cores, raw(provider));
-            put(figures.putObject("rule"), cores, throughRule(SignatureRule.using(provider)));
+            providers.put(
+                    provider.name(),
+                    new Provider(
+                            rates(cores, raw(provider)), rates(cores, throughRule(SignatureRule.using(provider)))));
         }
-        return result;
+        return new Result(cores, SignatureRule.best().providerName(), providers);
     }
 
-    private void put(ObjectNode figures, int cores, Batches.Operation operation) {
-        figures.set("oneThread", batches.measure(1, operation).json());
-        figures.set("allCores", batches.measure(cores, operation).json());
+    private Rates rates(int cores, Batches.Operation operation) {
+        return new Rates(batches.measure(1, operation), batches.measure(cores, operation));
     }
 
     /** Median verifications per second of the fastest provider alone, on {@code threads} threads. */
     public double rawPerSecond(int threads) {
-        return batches.measure(threads, raw(SignatureRule.available().get(0))).median();
+        return (double)
+                batches.measure(threads, raw(SignatureRule.available().get(0))).median();
     }
 
     private Batches.Operation raw(SignatureProvider provider) {

@@ -1,7 +1,5 @@
 package org.kindling.bench.ledger;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -12,7 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import org.kindling.api.json.JsonInline;
 import org.kindling.bench.Jvm;
+import org.kindling.bench.Rounding;
 import org.kindling.bench.ServerUse;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.Leftovers;
@@ -46,12 +47,20 @@ public record StallBench(int slots, int starts, Path folder, Consumer<String> pr
     private static final int COLLECTIONS = 4;
     private static final double MIB = 1 << 20;
 
-    public ObjectNode run() throws IOException {
-        ObjectNode result = JsonNodeFactory.instance.objectNode().put("blocks", HEALTHY_SLOTS + slots);
+    /** The figures. */
+    public record Result(int blocks, Peer healthy, Peer stalled, Costs stalledToHealthy) {}
+
+    /** The figures of one peer. */
+    public record Peer(long slotsNotFinal, @JsonInline Costs costs) {}
+
+    /** What a peer needs, or the ratios of two peers. */
+    public record Costs(double runningHeapMiB, double startSeconds, double startCpuSeconds, double heapAfterStartMiB) {}
+
+    public Result run() throws IOException {
+        List<double[]> built = new ArrayList<>();
         for (String peer : PEERS) {
             progress.accept("building the ledger of the " + peer + " peer");
-            double[] built = figures(Build.class, peer, Integer.toString(slots), peer);
-            result.putObject(peer).put("slotsNotFinal", (long) built[0]).put("runningHeapMiB", rounded(built[1]));
+            built.add(figures(Build.class, peer, Integer.toString(slots), peer));
             progress.accept("first start, which also builds the index");
             figures(Start.class, peer);
         }
@@ -60,18 +69,25 @@ public record StallBench(int slots, int starts, Path folder, Consumer<String> pr
         for (int i = 0; i < starts * PEERS.size(); i++) {
             runs.get(i % PEERS.size()).add(figures(Start.class, PEERS.get(i % PEERS.size())));
         }
-        for (int i = 0; i < PEERS.size(); i++) {
-            result.withObjectProperty(PEERS.get(i))
-                    .put("startSeconds", median(runs.get(i), 0))
-                    .put("startCpuSeconds", median(runs.get(i), 1))
-                    .put("heapAfterStartMiB", median(runs.get(i), 2));
-        }
-        ObjectNode ratios = result.putObject("stalledToHealthy");
-        for (String figure : List.of("runningHeapMiB", "startSeconds", "startCpuSeconds", "heapAfterStartMiB")) {
-            double healthy = result.path("healthy").path(figure).asDouble();
-            ratios.put(figure, rounded(result.path("stalled").path(figure).asDouble() / healthy));
-        }
-        return result;
+        Peer healthy = peer(built.get(0), runs.get(0));
+        Peer stalled = peer(built.get(1), runs.get(1));
+        ToDoubleFunction<ToDoubleFunction<Costs>> ratio = figure ->
+                Rounding.hundredths(figure.applyAsDouble(stalled.costs()) / figure.applyAsDouble(healthy.costs()));
+        return new Result(
+                HEALTHY_SLOTS + slots,
+                healthy,
+                stalled,
+                new Costs(
+                        ratio.applyAsDouble(Costs::runningHeapMiB),
+                        ratio.applyAsDouble(Costs::startSeconds),
+                        ratio.applyAsDouble(Costs::startCpuSeconds),
+                        ratio.applyAsDouble(Costs::heapAfterStartMiB)));
+    }
+
+    private static Peer peer(double[] built, List<double[]> runs) {
+        return new Peer(
+                (long) built[0],
+                new Costs(Rounding.hundredths(built[1]), median(runs, 0), median(runs, 1), median(runs, 2)));
     }
 
     /** Runs a program on the directory of a peer, and returns the numbers that it reports. */
@@ -108,12 +124,8 @@ public record StallBench(int slots, int starts, Path folder, Consumer<String> pr
     }
 
     private static double median(List<double[]> runs, int figure) {
-        return rounded(
+        return Rounding.hundredths(
                 Distribution.of(runs.stream().mapToDouble(run -> run[figure])).median());
-    }
-
-    private static double rounded(double value) {
-        return Math.round(value * 100) / 100.0;
     }
 
     /** Writes a ledger. Arguments: data directory, file for the figures, slots, kind of peer. */

@@ -1,7 +1,5 @@
 package org.kindling.bench.ledger;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.kindling.api.PeerRoutes;
 import org.kindling.bench.Jvm;
+import org.kindling.bench.Rounding;
+import org.kindling.client.PeerClient;
 import org.kindling.files.TextFile;
 import org.kindling.localnet.process.PeerProcess;
 import org.kindling.localnet.process.RunningPeer;
@@ -17,7 +18,6 @@ import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.peer.lab.scenario.measure.Distribution;
-import org.kindling.peer.shell.api.ApiClient;
 
 /**
  * Measures how long a peer with a long ledger takes to start: after a clean stop and after {@code kill -9}. It is ready
@@ -44,7 +44,15 @@ public final class StartupBench {
         this.progress = progress;
     }
 
-    public ObjectNode run() throws IOException {
+    /** The figures. */
+    public record Result(
+            int transactions,
+            double emptyJvmSeconds,
+            double firstStartSeconds,
+            double afterCleanStopSeconds,
+            double afterKillSeconds) {}
+
+    public Result run() throws IOException {
         SignedChain chain = new SignedChain(transactions, System.currentTimeMillis());
         progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
         chain.writeTo(data(), line -> progress.accept(line));
@@ -61,13 +69,7 @@ public final class StartupBench {
             running = start(chain.blocks(), killed);
         }
         running.close();
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("transactions", transactions)
-                .put("emptyJvmSeconds", median(emptyJvm()))
-                .put("firstStartSeconds", median(first))
-                .put("afterCleanStopSeconds", median(clean))
-                .put("afterKillSeconds", median(killed));
+        return new Result(transactions, median(emptyJvm()), median(first), median(clean), median(killed));
     }
 
     private Path data() {
@@ -93,13 +95,12 @@ public final class StartupBench {
 
     private static boolean isReady(Path url, long height) {
         try {
-            return new ApiClient(TextFile.value(url), "")
-                            .read("/v1/status")
-                            .path("index")
-                            .path("height")
-                            .asLong()
-                    >= height;
-        } catch (IOException notYet) {
+            return PeerClient.of(TextFile.value(url), "")
+                    .call(PeerRoutes.STATUS.at())
+                    .index()
+                    .filter(index -> index.height() >= height)
+                    .isPresent();
+        } catch (IOException | IllegalArgumentException notYet) {
             return false;
         }
     }
@@ -124,6 +125,6 @@ public final class StartupBench {
     }
 
     private static double median(List<Double> seconds) {
-        return Math.round(new Distribution(seconds).median() * 100) / 100.0;
+        return Rounding.hundredths(new Distribution(seconds).median());
     }
 }

@@ -1,7 +1,5 @@
 package org.kindling.bench.ledger;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -10,9 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.kindling.bench.Rounding;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.Block;
@@ -43,52 +44,64 @@ public final class StorageBench {
         this.progress = progress;
     }
 
-    public ObjectNode run() throws IOException {
+    /** Microseconds for one transaction. */
+    public record Parts(double total, double signature, double apply, double root, double log, double index) {}
+
+    /** The figures; the keys of the maps name a number of accounts. */
+    public record Result(
+            int transactions,
+            int blocks,
+            long writtenPerSecond,
+            long rawPerSecond,
+            double shareOfRaw,
+            Map<String, Double> microsToApplyAPayment,
+            Map<String, Parts> microsPerTransaction) {}
+
+    public Result run() throws IOException {
         SignedChain chain = new SignedChain(transactions, System.currentTimeMillis());
         progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
         List<Block> blocks = new ArrayList<>();
         chain.build(blocks::add);
         double raw = transactions / writeRaw(blocks);
         double durable = transactions / write(chain, blocks);
-        ObjectNode result = JsonNodeFactory.instance
-                .objectNode()
-                .put("transactions", transactions)
-                .put("blocks", blocks.size())
-                .put("writtenPerSecond", Math.round(durable))
-                .put("rawPerSecond", Math.round(raw))
-                .put("shareOfRaw", Math.round(durable / raw * 1_000) / 1_000.0);
+        int count = blocks.size();
         blocks.clear();
         progress.accept("warming up");
         grow("warm-up", growth -> growth.measure(Math.min(accountsMax, WARM_UP_ACCOUNTS)));
-        grow("growth", growth -> addGrowth(result, growth));
-        return result;
+        Map<String, Parts> inAll = new LinkedHashMap<>();
+        grow("growth", growth -> measureGrowth(growth, inAll));
+        Map<String, Double> toApply = new LinkedHashMap<>();
+        inAll.forEach((accounts, parts) -> toApply.put(accounts, parts.apply()));
+        return new Result(
+                transactions,
+                count,
+                Math.round(durable),
+                Math.round(raw),
+                Rounding.thousandths(durable / raw),
+                toApply,
+                inAll);
     }
 
     private void grow(String name, Consumer<LedgerGrowth> work) throws IOException {
         withStore(name, LedgerGrowth.SPEC, store -> work.accept(new LedgerGrowth(store)));
     }
 
-    private void addGrowth(ObjectNode result, LedgerGrowth growth) {
-        ObjectNode toApply = result.putObject("microsToApplyAPayment");
-        ObjectNode inAll = result.putObject("microsPerTransaction");
+    private void measureGrowth(LedgerGrowth growth, Map<String, Parts> results) {
         for (int accounts : ACCOUNTS) {
             if (accounts <= accountsMax) {
                 progress.accept("timing payments with " + accounts + " accounts and transactions");
                 LedgerGrowth.Micros micros = growth.measure(accounts);
-                toApply.put(accounts + "Accounts", round(micros.apply()));
-                inAll.putObject(accounts + "Accounts")
-                        .put("total", round(micros.total()))
-                        .put("signature", round(micros.signature()))
-                        .put("apply", round(micros.apply()))
-                        .put("root", round(micros.root()))
-                        .put("log", round(micros.log()))
-                        .put("index", round(micros.index()));
+                results.put(
+                        accounts + "Accounts",
+                        new Parts(
+                                Rounding.hundredths(micros.total()),
+                                Rounding.hundredths(micros.signature()),
+                                Rounding.hundredths(micros.apply()),
+                                Rounding.hundredths(micros.root()),
+                                Rounding.hundredths(micros.log()),
+                                Rounding.hundredths(micros.index())));
             }
         }
-    }
-
-    private static double round(double micros) {
-        return Math.round(micros * 100) / 100.0;
     }
 
     private void withStore(String name, NetworkSpec spec, Consumer<Store> work) throws IOException {

@@ -1,7 +1,5 @@
 package org.kindling.bench.ledger;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.kindling.bench.Rounding;
 import org.kindling.bench.ServerUse;
 import org.kindling.bench.cpu.SignatureBench;
 import org.kindling.localnet.process.Await;
@@ -56,7 +55,23 @@ public final class SyncBench {
         this.progress = progress;
     }
 
-    public ObjectNode run() throws IOException {
+    /** The figures. */
+    public record Result(
+            int transactions,
+            long blocks,
+            int sources,
+            double seconds,
+            long transactionsPerSecond,
+            long rawVerificationsPerSecondOnTwoCores,
+            double shareOfTwoCores,
+            String verdict,
+            double coresBusy) {
+        public boolean isOk() {
+            return verdict.equals("ok");
+        }
+    }
+
+    public Result run() throws IOException {
         SignedChain chain = new SignedChain(transactions, System.currentTimeMillis());
         progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
         chain.writeTo(server(0), progress);
@@ -75,7 +90,7 @@ public final class SyncBench {
         }
     }
 
-    private ObjectNode measure(SignedChain chain, Facilities facilities, double raw) {
+    private Result measure(SignedChain chain, Facilities facilities, double raw) {
         List<PeerNode> servers = new ArrayList<>();
         for (int source = 0; source < sources; source++) {
             PeerNode server = start(facilities, PeerOptions.in(server(source)).of(chain.spec()));
@@ -99,7 +114,7 @@ public final class SyncBench {
         double coresBusy = use.cpu().minus(usedBefore).toNanos() / 1e9 / seconds;
         boolean isEqual =
                 hasSynced && head(fresh).stateRoot().equals(head(servers.get(0)).stateRoot());
-        ObjectNode result = result(chain, seconds, raw, isEqual).put("coresBusy", Math.round(coresBusy * 100) / 100.0);
+        Result result = result(chain, seconds, raw, isEqual, coresBusy);
         Await.result(fresh.close(), "the fresh peer did not stop");
         servers.forEach(server -> Await.result(server.close(), "a serving peer did not stop"));
         return result;
@@ -146,17 +161,17 @@ public final class SyncBench {
         return Await.result(peer.ask(PeerView::head), "the peer does not report its height");
     }
 
-    private ObjectNode result(SignedChain chain, double seconds, double raw, boolean isEqual) {
+    private Result result(SignedChain chain, double seconds, double raw, boolean isEqual, double coresBusy) {
         double rate = transactions / seconds;
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("transactions", transactions)
-                .put("blocks", chain.blocks())
-                .put("sources", sources)
-                .put("seconds", Math.round(seconds * 100) / 100.0)
-                .put("transactionsPerSecond", Math.round(rate))
-                .put("rawVerificationsPerSecondOnTwoCores", Math.round(raw))
-                .put("shareOfTwoCores", Math.round(rate / raw * 1000) / 1000.0)
-                .put("verdict", isEqual ? "ok" : "the new peer did not reach the same state");
+        return new Result(
+                transactions,
+                chain.blocks(),
+                sources,
+                Rounding.hundredths(seconds),
+                Math.round(rate),
+                Math.round(raw),
+                Rounding.thousandths(rate / raw),
+                isEqual ? "ok" : "the new peer did not reach the same state",
+                Rounding.hundredths(coresBusy));
     }
 }

@@ -1,10 +1,5 @@
 package org.kindling.bench.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,13 +11,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.JsonInline;
+import org.kindling.bench.Rounding;
 import org.kindling.bench.ServerUse;
+import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.Leftovers;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
@@ -32,7 +32,7 @@ import org.kindling.localnet.process.Stopper;
  * many accounts, and as many in a request. Anvil checks and executes them in one process.
  */
 public final class AnvilBench {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long TRANSFER_GAS = 21_000;
     private static final int CONNECTIONS = PaymentLoad.CONNECTIONS;
     private static final long POLL_MILLIS = 20;
     private static final Duration START_MAX = Duration.ofSeconds(20);
@@ -59,12 +59,40 @@ public final class AnvilBench {
         this.progress = progress;
     }
 
-    public ObjectNode run() {
+    /** A request of JSON-RPC 2.0. */
+    private record Call(String jsonrpc, int id, String method, List<Object> params) {
+        Call(String method, Object... parameters) {
+            this("2.0", 1, method, List.of(parameters));
+        }
+    }
+
+    private record Batch(@JsonInline List<Call> calls) {}
+
+    /** Numbers are in hex. */
+    private record Transfer(String from, String to, String value, String gas, String nonce, String gasPrice) {}
+
+    private record Reply(Optional<String> result, Optional<Refusal> error) {
+        String require(String failure) {
+            return result.orElseThrow(() ->
+                    new StartFailed(failure + ": " + error.map(Refusal::message).orElse("no result")));
+        }
+    }
+
+    private record Refusal(String message) {}
+
+    private record Replies(@JsonInline List<Reply> replies) {}
+
+    private record Accounts(List<String> result) {}
+
+    /** The figures. */
+    public record Result(long minedPerSecond, double cpuMillisPerTransaction) {}
+
+    public Result run() {
         Process anvil = start();
         ExecutorService pool = Executors.newFixedThreadPool(CONNECTIONS);
         try {
             progress.accept("signing " + transactions + " payments for anvil");
-            List<List<ArrayNode>> requests = sign();
+            List<List<Batch>> requests = sign();
             progress.accept("sending them");
             Duration cpuBefore = cpu(anvil);
             long startNanos = System.nanoTime();
@@ -74,10 +102,7 @@ public final class AnvilBench {
             awaitMined();
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             double cpuMillis = cpu(anvil).minus(cpuBefore).toMillis();
-            return JsonNodeFactory.instance
-                    .objectNode()
-                    .put("minedPerSecond", Math.round(transactions / seconds))
-                    .put("cpuMillisPerTransaction", Math.round(cpuMillis / transactions * 1_000) / 1_000.0);
+            return new Result(Math.round(transactions / seconds), Rounding.thousandths(cpuMillis / transactions));
         } finally {
             pool.shutdownNow();
             stop(anvil);
@@ -138,7 +163,7 @@ public final class AnvilBench {
         long end = System.nanoTime() + START_MAX.toNanos();
         while (true) {
             try {
-                call("eth_blockNumber");
+                number("eth_blockNumber");
                 return;
             } catch (StartFailed notYet) {
                 if (System.nanoTime() > end || !anvil.isAlive()) {
@@ -151,62 +176,36 @@ public final class AnvilBench {
     }
 
     /** Has all payments signed before the time starts, and groups them into the requests of each connection. */
-    private List<List<ArrayNode>> sign() {
-        List<String> payers = new ArrayList<>();
-        call("eth_accounts").forEach(account -> payers.add(account.asText()));
-        String gasPrice = "0x" + Long.toHexString(2 * number(call("eth_gasPrice")));
-        List<List<ArrayNode>> requests = new ArrayList<>();
+    private List<List<Batch>> sign() {
+        List<String> payers = post(new Call("eth_accounts"), Accounts.class).result();
+        String gasPrice = hex(2 * number("eth_gasPrice"));
+        List<List<Batch>> requests = new ArrayList<>();
         for (int connection = 0; connection < CONNECTIONS; connection++) {
-            List<ArrayNode> own = new ArrayList<>();
-            ArrayNode unsigned = JSON.createArrayNode();
+            List<Call> unsigned = new ArrayList<>();
             for (int nonce = 0; nonce * accounts < transactions; nonce++) {
                 int most = Math.min(accounts, transactions - nonce * accounts);
                 for (int account = connection; account < most; account += CONNECTIONS) {
-                    unsigned.add(request(
+                    String payee = payers.get((account + 1) % accounts);
+                    unsigned.add(new Call(
                             "eth_signTransaction",
-                            payment(payers.get(account), payers.get((account + 1) % accounts), nonce)
-                                    .put("gasPrice", gasPrice)));
-                    if (unsigned.size() == PaymentLoad.BATCH) {
-                        own.add(signed(unsigned));
-                        unsigned = JSON.createArrayNode();
-                    }
+                            new Transfer(payers.get(account), payee, hex(1), hex(TRANSFER_GAS), hex(nonce), gasPrice)));
                 }
             }
-            if (!unsigned.isEmpty()) {
-                own.add(signed(unsigned));
+            List<Batch> own = new ArrayList<>();
+            for (int from = 0; from < unsigned.size(); from += PaymentLoad.BATCH) {
+                Batch batch = new Batch(unsigned.subList(from, Math.min(unsigned.size(), from + PaymentLoad.BATCH)));
+                own.add(new Batch(post(batch, Replies.class).replies().stream()
+                        .map(reply -> new Call("eth_sendRawTransaction", reply.require("anvil did not sign a payment")))
+                        .toList()));
             }
             requests.add(own);
         }
         return requests;
     }
 
-    private static ObjectNode payment(String from, String to, int nonce) {
-        return JSON.createObjectNode()
-                .put("from", from)
-                .put("to", to)
-                .put("value", "0x1")
-                .put("gas", "0x5208")
-                .put("nonce", "0x" + Integer.toHexString(nonce));
-    }
-
-    private ArrayNode signed(ArrayNode unsigned) {
-        ArrayNode batch = JSON.createArrayNode();
-        for (JsonNode answer : post(unsigned)) {
-            if (answer.has("error")) {
-                throw new StartFailed("anvil did not sign a payment: " + answer.path("error"));
-            }
-            batch.add(request("eth_sendRawTransaction", answer.path("result").asText()));
-        }
-        return batch;
-    }
-
-    private void send(List<ArrayNode> requests) {
-        for (ArrayNode request : requests) {
-            for (JsonNode answer : post(request)) {
-                if (answer.has("error")) {
-                    throw new StartFailed("anvil refused a payment: " + answer.path("error"));
-                }
-            }
+    private void send(List<Batch> requests) {
+        for (Batch request : requests) {
+            post(request, Replies.class).replies().forEach(reply -> reply.require("anvil refused a payment"));
         }
     }
 
@@ -215,41 +214,35 @@ public final class AnvilBench {
         long counted = 0;
         long next = 1;
         while (counted < transactions) {
-            if (number(call("eth_blockNumber")) < next) {
+            if (number("eth_blockNumber") < next) {
                 if (System.nanoTime() > end) {
                     throw new StartFailed("anvil included " + counted + " of " + transactions + " payments");
                 }
                 stopper.pause(POLL_MILLIS);
                 continue;
             }
-            counted += number(call("eth_getBlockTransactionCountByNumber", "0x" + Long.toHexString(next++)));
+            counted += number("eth_getBlockTransactionCountByNumber", hex(next++));
         }
     }
 
-    private static long number(JsonNode hex) {
-        return Long.decode(hex.asText());
+    private static String hex(long number) {
+        return "0x" + Long.toHexString(number);
     }
 
-    private static ObjectNode request(String method, Object... parameters) {
-        return JSON.createObjectNode()
-                .put("jsonrpc", "2.0")
-                .put("id", 1)
-                .put("method", method)
-                .set("params", JSON.valueToTree(parameters));
+    private long number(String method, Object... parameters) {
+        return Long.decode(post(new Call(method, parameters), Reply.class).require("anvil did not answer " + method));
     }
 
-    private JsonNode call(String method, Object... parameters) {
-        return post(request(method, parameters)).path("result");
-    }
-
-    private JsonNode post(JsonNode body) {
+    private <T> T post(Record body, Class<T> answer) {
         try {
             HttpRequest request = HttpRequest.newBuilder(url)
                     .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)))
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(Json.writeBytes(body)))
                     .build();
-            return JSON.readTree(client.send(request, HttpResponse.BodyHandlers.ofByteArray())
-                    .body());
+            return Json.read(
+                    client.send(request, HttpResponse.BodyHandlers.ofByteArray())
+                            .body(),
+                    answer);
         } catch (IOException e) {
             throw new StartFailed("anvil does not answer: " + e.getMessage(), e);
         } catch (InterruptedException e) {

@@ -1,14 +1,14 @@
 package org.kindling.bench.network;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.bench.Jvm;
 import org.kindling.bench.ServerUse;
-import org.kindling.localnet.compare.ProcessNetwork;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 
@@ -17,7 +17,7 @@ import org.kindling.localnet.process.Stopper;
  * is the memory of a JVM that does nothing.
  */
 public final class MemoryBench {
-    private static final long SLOT_MILLIS = 1_000;
+    private static final Duration SLOT = Duration.ofSeconds(1);
     private static final long POLL_MILLIS = 500;
     private static final int ACCOUNTS = 200;
     private static final long MIB = 1 << 20;
@@ -40,34 +40,37 @@ public final class MemoryBench {
         this.progress = new DistinctMessages(progress);
     }
 
-    public ObjectNode run() {
-        try (ProcessNetwork network = new ProcessNetwork(folder, plan.peers(), SLOT_MILLIS, ACCOUNTS)) {
-            network.start(progress, stopper);
-            network.awaitAnswers(stopper);
-            progress.accept("waiting " + plan.idle().toSeconds() + " s without load");
-            stopper.pause(plan.idle().toMillis());
-            long idle = largest(network, ServerUse::residentBytes);
-            long idleOwn = largest(network, ServerUse::ownBytes);
-            PaymentLoad payments = new PaymentLoad(network, plan.peers(), ACCOUNTS, plan.transactions(), 0, progress);
+    /** The figures. */
+    public record Result(
+            int peers, int transactions, long emptyJvmMiB, long idleMiB, long idleWithoutFilesMiB, long underLoadMiB) {}
+
+    public Result run() {
+        return BenchNetwork.measure(
+                LocalNetwork.builder(folder)
+                        .peers(plan.peers())
+                        .accounts(ACCOUNTS)
+                        .slot(SLOT),
+                progress,
+                this::measure);
+    }
+
+    private Result measure(LocalNetwork network) {
+        progress.accept("waiting " + plan.idle().toSeconds() + " s without load");
+        stopper.pause(plan.idle().toMillis());
+        long idle = largest(network, ServerUse::residentBytes);
+        long idleOwn = largest(network, ServerUse::ownBytes);
+        long busy = 0;
+        try (PaymentLoad payments = new PaymentLoad(network, ACCOUNTS, Optional.empty(), attempt -> {})) {
+            payments.signInAdvance(plan.transactions());
             progress.accept("sending " + plan.transactions() + " payments");
-            payments.start(1);
-            long busy = 0;
-            while (payments.submitted() < plan.transactions()) {
-                payments.failure().ifPresent(failure -> {
-                    throw failure;
-                });
+            payments.start(PaymentLoad.Pace.toAll(network, 0), 1);
+            do {
+                payments.requireNoRefusal();
                 stopper.pause(POLL_MILLIS);
                 busy = Math.max(busy, largest(network, ServerUse::residentBytes));
-            }
-            return JsonNodeFactory.instance
-                    .objectNode()
-                    .put("peers", plan.peers())
-                    .put("transactions", plan.transactions())
-                    .put("emptyJvmMiB", emptyJvm() / MIB)
-                    .put("idleMiB", idle / MIB)
-                    .put("idleWithoutFilesMiB", idleOwn / MIB)
-                    .put("underLoadMiB", busy / MIB);
+            } while (payments.accepted() < plan.transactions());
         }
+        return new Result(plan.peers(), plan.transactions(), emptyJvm() / MIB, idle / MIB, idleOwn / MIB, busy / MIB);
     }
 
     /** One figure of a process. */
@@ -75,10 +78,10 @@ public final class MemoryBench {
         long of(ServerUse use) throws IOException;
     }
 
-    private long largest(ProcessNetwork network, Figure figure) {
+    private long largest(LocalNetwork network, Figure figure) {
         long largest = 0;
         for (int peer = 0; peer < plan.peers(); peer++) {
-            largest = Math.max(largest, memory(network.process(peer), figure));
+            largest = Math.max(largest, memory(network.peer(peer).process(), figure));
         }
         return largest;
     }

@@ -1,8 +1,5 @@
 package org.kindling.bench.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,19 +13,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.event.EventDetails;
+import org.kindling.bench.Rounding;
 import org.kindling.bench.cpu.SignatureBench;
-import org.kindling.localnet.compare.ProcessNetwork;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalNetworkBuilder;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.localnet.load.Acceptance;
+import org.kindling.localnet.load.Payer;
+import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.scenario.measure.Distribution;
-import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.ledger.TransactionBody;
 
 /**
  * Measures how long a payment, and a block of payments that all peers have already, take from the first peer to the
@@ -59,16 +60,14 @@ public final class PropagationBench {
     /** The share of the payments that a block needs to count as full. */
     private static final double FULL = 0.9;
 
-    private static final Height EXPIRY = Height.of(500_000);
-
     private final Load load;
     private final Path folder;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
     /** By the id of a payment or block: when each peer reported it. */
-    private final Map<String, Map<Integer, Long>> arrivals = new ConcurrentHashMap<>();
+    private final Map<Hash, Map<Integer, Long>> arrivals = new ConcurrentHashMap<>();
 
-    private final Map<String, Long> blockSizes = new ConcurrentHashMap<>();
+    private final Map<Hash, Long> blockSizes = new ConcurrentHashMap<>();
     private final Map<Integer, KeyPair> keys = new HashMap<>();
     private int signed;
     /** The events that are timed at the moment: those of payments, then those of blocks. */
@@ -91,19 +90,34 @@ public final class PropagationBench {
         this.progress = new DistinctMessages(progress);
     }
 
-    public ObjectNode run() {
+    /** The figures. */
+    public record Result(
+            int peers,
+            int payments,
+            int blocks,
+            long slotMillis,
+            int warmUpSlots,
+            long verificationsPerSecond,
+            Quantiles paymentMillis,
+            Quantiles blockMillis,
+            Quantiles paymentsInBlock,
+            Quantiles apiRequestMillis) {}
+
+    public Result run() {
         double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5)
                 .rawPerSecond(Runtime.getRuntime().availableProcessors());
         long slotMillis = load.slot().map(Duration::toMillis).orElseGet(() -> slotMillis(load, checksPerSecond));
-        try (ProcessNetwork network = new ProcessNetwork(folder, load.peers(), slotMillis, ACCOUNTS)) {
-            network.start(progress, stopper);
-            network.awaitAnswers(stopper);
-            listen(network, "accepted-transaction");
+        LocalNetworkBuilder settings = LocalNetwork.builder(folder)
+                .peers(load.peers())
+                .accounts(ACCOUNTS)
+                .slot(Duration.ofMillis(slotMillis));
+        return BenchNetwork.measure(settings, progress, network -> {
+            listen(network, EventDetails.AcceptedTransaction.NAME);
             warmUp(network, slotMillis);
             progress.accept("timing " + load.payments() + " payments");
             List<Double> payments = payOneByOne(network, load.payments());
             arrivals.clear();
-            listen(network, "accepted-block");
+            listen(network, EventDetails.AcceptedBlock.NAME);
             List<Double> blocks = new ArrayList<>();
             List<Double> sizes = new ArrayList<>();
             for (int i = 0; i < WARM_UP_BLOCKS; i++) {
@@ -112,25 +126,23 @@ public final class PropagationBench {
             }
             for (int i = 0; i < load.blocks(); i++) {
                 progress.accept("filling block " + (i + 1) + " of " + load.blocks());
-                String block = fillBlock(network);
+                Hash block = fillBlock(network);
                 blocks.add(spreadMillis(block));
                 sizes.add((double) blockSizes.getOrDefault(block, 0L));
             }
-            ObjectNode result = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("peers", load.peers())
-                    .put("payments", load.payments())
-                    .put("blocks", load.blocks())
-                    .put("slotMillis", slotMillis)
-                    .put("warmUpSlots", load.warmUpSlots())
-                    .put("verificationsPerSecond", Math.round(checksPerSecond));
-            result.set("paymentMillis", json(payments));
-            result.set("blockMillis", json(blocks));
-            result.set("paymentsInBlock", json(sizes));
-            result.set("apiRequestMillis", json(apiRequests(network)));
             stopper.stop();
-            return result;
-        }
+            return new Result(
+                    load.peers(),
+                    load.payments(),
+                    load.blocks(),
+                    slotMillis,
+                    load.warmUpSlots(),
+                    Math.round(checksPerSecond),
+                    Quantiles.of(payments),
+                    Quantiles.of(blocks),
+                    Quantiles.of(sizes),
+                    Quantiles.of(apiRequests(network)));
+        });
     }
 
     /** A slot in which a block is not late, on a machine that checks signatures this fast. */
@@ -139,7 +151,7 @@ public final class PropagationBench {
         return SLOT_STEP_MILLIS * (long) Math.ceil(millis / SLOT_STEP_MILLIS);
     }
 
-    private void warmUp(ProcessNetwork network, long slotMillis) {
+    private void warmUp(LocalNetwork network, long slotMillis) {
         long startNanos = System.nanoTime();
         long slots = 0;
         do {
@@ -151,23 +163,23 @@ public final class PropagationBench {
     }
 
     /** Notes when each peer reports events of this name, until others are timed. */
-    private void listen(ProcessNetwork network, String event) {
+    private void listen(LocalNetwork network, String event) {
         timedEvent = event;
         for (int number = 0; number < load.peers(); number++) {
             int peer = number;
-            ApiClient api = network.api(peer).orElseThrow();
-            Thread thread = new Thread(() -> listen(api, event, peer), "events-" + peer);
+            Thread thread = new Thread(() -> listen(network.peer(peer), event), "events-" + peer);
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    private void listen(ApiClient api, String name, int peer) {
+    private void listen(LocalPeer peer, String name) {
         try {
-            api.listen(List.of(name), event -> {
+            peer.api().listen(List.of(name), event -> {
                 boolean isOver = stopper.isStopped() || !name.equals(timedEvent);
                 if (!isOver) {
-                    note(name, event.path("fields"), peer, System.nanoTime());
+                    long nanos = System.nanoTime();
+                    note(event.details(), peer.number(), nanos);
                 }
                 return isOver;
             });
@@ -178,25 +190,24 @@ public final class PropagationBench {
         }
     }
 
-    private void note(String event, JsonNode fields, int peer, long nanos) {
-        if (event.equals("accepted-transaction")) {
-            arrived(fields.path("transaction").asText(), peer, nanos);
-        } else if (event.equals("accepted-block")) {
-            blockSizes.put(
-                    fields.path("block").asText(), fields.path("transactions").asLong());
-            arrived(fields.path("block").asText(), peer, nanos);
+    private void note(EventDetails event, int peer, long nanos) {
+        if (event instanceof EventDetails.AcceptedTransaction accepted) {
+            arrived(accepted.transaction(), peer, nanos);
+        } else if (event instanceof EventDetails.AcceptedBlock accepted) {
+            blockSizes.put(accepted.block(), (long) accepted.transactions());
+            arrived(accepted.block(), peer, nanos);
         }
     }
 
-    private void arrived(String id, int peer, long nanos) {
+    private void arrived(Hash id, int peer, long nanos) {
         arrivals.computeIfAbsent(id, any -> new ConcurrentHashMap<>()).putIfAbsent(peer, nanos);
     }
 
-    private List<Double> payOneByOne(ProcessNetwork network, int count) {
+    private List<Double> payOneByOne(LocalNetwork network, int count) {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Transaction payment = nextPayment(network);
-            String id = payment.id().hex();
+            Hash id = payment.id();
             submit(network, i % load.peers(), List.of(payment));
             arrived(id, i % load.peers(), System.nanoTime());
             await("a payment to reach all peers", () -> hasReachedAll(id));
@@ -212,7 +223,7 @@ public final class PropagationBench {
      * <p>The first payment of each payer comes last, right after a block. Rationale: the others wait for its nonce, so
      * they may take several slots to reach all peers.
      */
-    private String fillBlock(ProcessNetwork network) {
+    private Hash fillBlock(LocalNetwork network) {
         for (int attempt = 0; attempt < ROUNDS_MAX; attempt++) {
             awaitWaiting(network, 0);
             List<Transaction> payments = Stream.generate(() -> nextPayment(network))
@@ -227,7 +238,7 @@ public final class PropagationBench {
             submit(network, attempt % load.peers(), payments.subList(0, first));
             boolean areKnown = areKnown(network, payments.size());
             await("the next block", STATUS_MILLIS, () -> largestBlock().isPresent());
-            String block = largestBlock().orElseThrow();
+            Hash block = largestBlock().orElseThrow();
             if (areKnown && blockSizes.getOrDefault(block, 0L) >= FULL * load.blockPayments()) {
                 return block;
             }
@@ -236,7 +247,7 @@ public final class PropagationBench {
     }
 
     /** Waits until all peers have this many payments; false if a block with payments came first. */
-    private boolean areKnown(ProcessNetwork network, int payments) {
+    private boolean areKnown(LocalNetwork network, int payments) {
         await("payments to reach all peers", STATUS_MILLIS, () -> hasBlock() || isWaitingOnAll(network, payments));
         return !hasBlock();
     }
@@ -245,18 +256,19 @@ public final class PropagationBench {
         return blockSizes.values().stream().anyMatch(size -> size > 0);
     }
 
-    private void awaitWaiting(ProcessNetwork network, int payments) {
+    private void awaitWaiting(LocalNetwork network, int payments) {
         await(payments + " payments to wait on all peers", STATUS_MILLIS, () -> isWaitingOnAll(network, payments));
     }
 
-    private boolean isWaitingOnAll(ProcessNetwork network, int payments) {
+    private boolean isWaitingOnAll(LocalNetwork network, int payments) {
         return IntStream.range(0, load.peers())
-                .allMatch(peer -> network.read(peer, "/v1/status")
-                        .filter(status -> status.path("waiting").asLong() == payments)
+                .allMatch(peer -> network.peer(peer)
+                        .status()
+                        .filter(status -> status.waiting() == payments)
                         .isPresent());
     }
 
-    private Optional<String> largestBlock() {
+    private Optional<Hash> largestBlock() {
         return blockSizes.entrySet().stream()
                 .filter(block -> block.getValue() > 0 && hasReachedAll(block.getKey()))
                 .max(Map.Entry.comparingByValue())
@@ -264,7 +276,7 @@ public final class PropagationBench {
     }
 
     /** Submits an equal share of the payments to each peer. */
-    private void submitToAll(ProcessNetwork network, List<Transaction> payments) {
+    private void submitToAll(LocalNetwork network, List<Transaction> payments) {
         int share = Math.min(PaymentLoad.BATCH, payments.size() / load.peers() + 1);
         for (int from = 0; from < payments.size(); from += share) {
             submit(
@@ -275,43 +287,29 @@ public final class PropagationBench {
     }
 
     /** Submits the payments until the peer has room for all of them. */
-    private void submit(ProcessNetwork network, int peer, List<Transaction> payments) {
+    private void submit(LocalNetwork network, int peer, List<Transaction> payments) {
         await(
                 "a peer to take payments",
                 STATUS_MILLIS,
-                () -> answers(network, peer, payments).stream()
-                        .allMatch(answer -> answer.path("status").asInt() / 100 == 2));
+                () -> Acceptance.of(network.peer(peer), payments).stream().allMatch(Acceptance::isAccepted));
     }
 
     /** The payers pay in turn. */
-    private Transaction nextPayment(ProcessNetwork network) {
+    private Transaction nextPayment(LocalNetwork network) {
         int number = signed++;
-        KeyPair payer = keys.computeIfAbsent(number % PAYERS, network::account);
-        KeyPair payee = keys.computeIfAbsent(PAYERS + number % (ACCOUNTS - PAYERS), network::account);
-        return new TransactionBody(
-                        network.spec().id(),
-                        network.spec().branch(),
-                        payer.publicKey(),
-                        number / PAYERS,
-                        Amount.of(1),
-                        EXPIRY,
-                        Payload.Transfer.to(Address.of(payee.publicKey()), Amount.of(1)))
-                .sign(payer);
+        KeyPair payer = keys.computeIfAbsent(
+                number % PAYERS, account -> network.wallet(account).key());
+        KeyPair payee = keys.computeIfAbsent(
+                PAYERS + number % (ACCOUNTS - PAYERS),
+                account -> network.wallet(account).key());
+        return Payer.sign(network.spec(), payer, number / PAYERS, Address.of(payee.publicKey()));
     }
 
-    private static List<JsonNode> answers(ProcessNetwork network, int peer, List<Transaction> payments) {
-        try {
-            return network.api(peer).orElseThrow().submitAll(payments);
-        } catch (IOException e) {
-            throw new StartFailed("a peer did not take payments: " + e.getMessage(), e);
-        }
-    }
-
-    private boolean hasReachedAll(String id) {
+    private boolean hasReachedAll(Hash id) {
         return arrivals.getOrDefault(id, Map.of()).size() == load.peers();
     }
 
-    private double spreadMillis(String id) {
+    private double spreadMillis(Hash id) {
         List<Long> nanos =
                 arrivals.getOrDefault(id, Map.of()).values().stream().sorted().toList();
         return (nanos.get(nanos.size() - 1) - nanos.get(0)) / 1e6;
@@ -331,25 +329,21 @@ public final class PropagationBench {
         }
     }
 
-    private static List<Double> apiRequests(ProcessNetwork network) {
+    private static List<Double> apiRequests(LocalNetwork network) {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             long start = System.nanoTime();
-            network.read(0, "/livez");
+            network.peer(0).read(PeerRoutes.LIVE.at());
             millis.add((System.nanoTime() - start) / 1e6);
         }
         return millis;
     }
 
-    private static ObjectNode json(List<Double> values) {
-        Distribution all = new Distribution(values);
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("median", round(all.median()))
-                .put("p99", round(all.quantile(0.99)));
-    }
-
-    private static double round(double value) {
-        return Math.round(value * 100) / 100.0;
+    /** Of one figure. */
+    public record Quantiles(double median, double p99) {
+        static Quantiles of(List<Double> values) {
+            Distribution all = new Distribution(values);
+            return new Quantiles(Rounding.hundredths(all.median()), Rounding.hundredths(all.quantile(0.99)));
+        }
     }
 }

@@ -1,22 +1,32 @@
 package org.kindling.bench.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.BlocksAnswer;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.bench.Rounding;
 import org.kindling.bench.cpu.SignatureBench;
-import org.kindling.localnet.compare.ProcessNetwork;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalNetworkBuilder;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.localnet.load.PaymentLoad;
+import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.scenario.measure.Distribution;
+import org.kindling.protocol.crypto.Hash;
 
 /**
  * Measures how many payments per second become final on all validators, each a process of its own on this machine, and
@@ -28,6 +38,7 @@ import org.kindling.peer.lab.scenario.measure.Distribution;
 public final class ThroughputBench {
     private static final long POLL_MILLIS = 250;
     private static final int HEADERS_MAX = 100;
+    private static final int SAMPLES = 500;
     private static final Duration STALL = Duration.ofMinutes(2);
     /** The first part of the payments, in which the JVMs still compile the code; the others wait for its end. */
     private static final double WARM_UP = 0.25;
@@ -36,6 +47,8 @@ public final class ThroughputBench {
     private final Path folder;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
+    private final AtomicInteger accepted = new AtomicInteger();
+    private final Queue<Sample> samples = new ConcurrentLinkedQueue<>();
 
     /** @param ratePerSecond payments offered per second; 0 for as many as the peers accept */
     public record Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot) {}
@@ -44,7 +57,7 @@ public final class ThroughputBench {
     public ThroughputBench(Load load, Path folder, Consumer<String> progress) {
         this.load = load;
         this.folder = folder;
-        this.progress = progress;
+        this.progress = new DistinctMessages(progress);
     }
 
     /** Time and CPU time since the start of the payments. */
@@ -57,39 +70,71 @@ public final class ThroughputBench {
     /** The first part of the payments, and when they were final. */
     private record WarmUp(long payments, Instant end, Expense expense) {}
 
-    public ObjectNode run() {
+    /** A payment whose way to finality is timed. */
+    private record Sample(Hash payment, Instant sentAt) {}
+
+    /**
+     * The figures.
+     *
+     * @param refusedAtFirst attempts for which a peer had no room
+     */
+    public record Result(
+            int peers,
+            int accounts,
+            int transactions,
+            long slotMillis,
+            double seconds,
+            long submittedPerSecond,
+            int refusedAtFirst,
+            @JsonInline Rates rates,
+            Map<String, Double> cpuMillisByPart,
+            @JsonInline Optional<Delays> delays,
+            Optional<Warm> afterWarmUp) {}
+
+    /** Payments that became final, against the time and the signature checks that they took. */
+    public record Rates(
+            long finalPerSecond,
+            double cpuMillisPerTransactionAndPeer,
+            long signatureLimitPerSecond,
+            double shareOfLimit) {}
+
+    /** From the submission of a payment until it was final on the first peer. */
+    public record Delays(long millisToFinalMedian, long millisToFinalP99) {}
+
+    /** The figures without the first part of the payments. */
+    public record Warm(@JsonInline Rates rates, @JsonInline Optional<Delays> delays) {}
+
+    public Result run() {
         double raw = new SignatureBench(Duration.ofMillis(500), 5)
                 .rawPerSecond(Runtime.getRuntime().availableProcessors());
-        try (ProcessNetwork network =
-                new ProcessNetwork(folder, load.peers(), load.slot().toMillis(), load.accounts())) {
-            network.start(new DistinctMessages(progress), stopper);
-            awaitFinality(network);
-            progress.accept("signing " + load.transactions() + " payments of " + load.accounts() + " accounts");
-            PaymentLoad payments = new PaymentLoad(
-                    network,
-                    load.peers(),
-                    load.accounts(),
-                    load.transactions(),
-                    load.ratePerSecond(),
-                    new DistinctMessages(progress));
-            return measure(network, payments, raw);
-        }
-    }
-
-    private void awaitFinality(ProcessNetwork network) {
-        for (int peer = 0; peer < load.peers(); peer++) {
-            while (finalHeight(network, peer) < 2) {
-                stopper.pause(POLL_MILLIS);
+        LocalNetworkBuilder settings = LocalNetwork.builder(folder)
+                .peers(load.peers())
+                .accounts(load.accounts())
+                .slot(load.slot());
+        return BenchNetwork.measure(settings, progress, network -> {
+            for (LocalPeer peer : network.peers()) {
+                Await.until("the first final blocks", STALL, () -> finalHeight(peer) >= 2);
             }
+            progress.accept("signing " + load.transactions() + " payments of " + load.accounts() + " accounts");
+            try (PaymentLoad payments = new PaymentLoad(network, load.accounts(), Optional.empty(), this::sample)) {
+                payments.signInAdvance(load.transactions());
+                return measure(network, payments, raw);
+            }
+        });
+    }
+
+    private void sample(PaymentLoad.Attempt attempt) {
+        if (attempt.answer().isAccepted()
+                && accepted.incrementAndGet() % Math.max(1, load.transactions() / SAMPLES) == 0) {
+            samples.add(new Sample(attempt.payment().id(), attempt.sentAt()));
         }
     }
 
-    private ObjectNode measure(ProcessNetwork network, PaymentLoad payments, double raw) {
-        Duration cpuBefore = network.cpuTime();
-        WorkByPart workBefore = WorkByPart.of(network.processIds());
+    private Result measure(LocalNetwork network, PaymentLoad payments, double raw) {
+        Duration cpuBefore = cpuTime(network);
+        WorkByPart workBefore = WorkByPart.of(processIds(network));
         long start = System.nanoTime();
-        payments.start(WARM_UP);
-        int first = payments.count(WARM_UP);
+        long first = payments.start(PaymentLoad.Pace.toAll(network, load.ratePerSecond()), WARM_UP);
         double submitSeconds = 0;
         @Nullable WarmUp warmUp = null;
         long[] done = new long[load.peers()];
@@ -97,21 +142,19 @@ public final class ThroughputBench {
         long lastChange = start;
         while (least(done) < load.transactions()) {
             stopper.pause(POLL_MILLIS);
-            payments.failure().ifPresent(failure -> {
-                throw failure;
-            });
+            payments.requireNoRefusal();
             long before = Arrays.stream(done).sum();
             for (int peer = 0; peer < load.peers(); peer++) {
-                done[peer] += newlyFinal(network, peer, heights);
+                done[peer] += newlyFinal(network.peer(peer), heights);
             }
             long now = System.nanoTime();
-            if (submitSeconds == 0 && payments.submitted() == load.transactions()) {
+            if (submitSeconds == 0 && payments.accepted() == load.transactions()) {
                 submitSeconds = (now - start) / 1e9;
             }
             if (warmUp == null && least(done) >= first) {
                 warmUp = new WarmUp(least(done), Instant.now(), expense(network, start, cpuBefore));
                 progress.accept(warmUp.payments() + " payments are final");
-                payments.submitRest();
+                payments.sendRest();
             }
             lastChange = Arrays.stream(done).sum() > before ? now : lastChange;
             if (now - lastChange > STALL.toNanos()) {
@@ -120,96 +163,97 @@ public final class ThroughputBench {
             }
         }
         Expense all = expense(network, start, cpuBefore);
-        ObjectNode result = JsonNodeFactory.instance
-                .objectNode()
-                .put("peers", load.peers())
-                .put("accounts", load.accounts())
-                .put("transactions", load.transactions())
-                .put("slotMillis", load.slot().toMillis())
-                .put("seconds", round(all.seconds()))
-                .put("submittedPerSecond", Math.round(load.transactions() / Math.max(submitSeconds, 1e-3)))
-                .put("refusedAtFirst", payments.refused());
-        addRates(result, all, load.transactions(), raw);
-        result.set(
-                "cpuMillisByPart",
-                WorkByPart.of(network.processIds()).since(workBefore, (double) load.transactions() * load.peers()));
-        addDelays(result, millisToFinal(network, payments.samples(), Instant.MIN));
-        if (warmUp != null && warmUp.payments() < load.transactions()) {
-            ObjectNode warm = result.putObject("afterWarmUp");
-            addRates(warm, all.minus(warmUp.expense()), load.transactions() - warmUp.payments(), raw);
-            addDelays(warm, millisToFinal(network, payments.samples(), warmUp.end()));
-        }
-        return result;
+        Map<String, Double> byPart =
+                WorkByPart.of(processIds(network)).since(workBefore, (double) load.transactions() * load.peers());
+        return new Result(
+                load.peers(),
+                load.accounts(),
+                load.transactions(),
+                load.slot().toMillis(),
+                Rounding.thousandths(all.seconds()),
+                Math.round(load.transactions() / Math.max(submitSeconds, 1e-3)),
+                payments.repeated(),
+                rates(all, load.transactions(), raw),
+                byPart,
+                delays(network.peer(0), Instant.MIN),
+                Optional.ofNullable(warmUp)
+                        .filter(part -> part.payments() < load.transactions())
+                        .map(part -> new Warm(
+                                rates(all.minus(part.expense()), load.transactions() - part.payments(), raw),
+                                delays(network.peer(0), part.end()))));
+    }
+
+    private static List<Long> processIds(LocalNetwork network) {
+        return network.peers().stream().map(peer -> peer.process().pid()).toList();
+    }
+
+    private static Duration cpuTime(LocalNetwork network) {
+        return network.peers().stream()
+                .map(peer -> peer.process().info().totalCpuDuration().orElse(Duration.ZERO))
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     private static long least(long[] counts) {
         return Arrays.stream(counts).min().orElse(0);
     }
 
-    private static Expense expense(ProcessNetwork network, long start, Duration cpuBefore) {
+    private static Expense expense(LocalNetwork network, long start, Duration cpuBefore) {
         return new Expense(
                 (System.nanoTime() - start) / 1e9,
-                network.cpuTime().minus(cpuBefore).toMillis());
+                cpuTime(network).minus(cpuBefore).toMillis());
     }
 
-    private static long finalHeight(ProcessNetwork network, int peer) {
-        return network.read(peer, "/v1/finality?count=1")
-                .map(finality -> finality.path("final").path("height").asLong())
+    private static long finalHeight(LocalPeer peer) {
+        return peer.read(PeerRoutes.FINALITY.at().with("count", 1))
+                .map(finality -> finality.summary().finalised().height())
                 .orElse(0L);
     }
 
     /** Payments in the blocks that have become final on this peer since the last call. */
-    private static long newlyFinal(ProcessNetwork network, int peer, long[] heights) {
-        long last = finalHeight(network, peer);
+    private static long newlyFinal(LocalPeer peer, long[] heights) {
+        int number = peer.number();
+        long last = finalHeight(peer);
         long found = 0;
-        while (heights[peer] < last) {
-            long top = Math.min(last, heights[peer] + HEADERS_MAX);
-            Optional<JsonNode> blocks =
-                    network.read(peer, "/v1/blocks?from=" + top + "&count=" + (top - heights[peer]));
-            if (blocks.isEmpty()) {
+        while (heights[number] < last) {
+            long top = Math.min(last, heights[number] + HEADERS_MAX);
+            Optional<BlocksAnswer> answer =
+                    peer.read(PeerRoutes.BLOCKS.at().with("from", top).with("count", top - heights[number]));
+            if (answer.isEmpty()) {
                 return found;
             }
-            for (JsonNode block : blocks.get().path("blocks")) {
-                found += block.path("transactionCount").asLong();
-            }
-            heights[peer] = top;
+            found += answer.get().blocks().stream()
+                    .mapToLong(block -> block.header().transactionCount())
+                    .sum();
+            heights[number] = top;
         }
         return found;
     }
 
-    /** Of the payments submitted after this time, in ascending order. */
-    private static List<Long> millisToFinal(ProcessNetwork network, List<PaymentLoad.Sample> samples, Instant after) {
-        List<Long> millis = new ArrayList<>();
-        for (PaymentLoad.Sample sample : samples) {
-            if (sample.submittedAt().isBefore(after)) {
-                continue;
-            }
-            network.read(0, "/v1/txs/" + sample.transaction().id().hex())
-                    .map(standing -> standing.path("finalAt").asText())
-                    .filter(time -> !time.isEmpty())
-                    .ifPresent(time -> millis.add(Duration.between(sample.submittedAt(), Instant.parse(time))
-                            .toMillis()));
+    /** Of the payments submitted after this time; empty if none of them was timed. */
+    private Optional<Delays> delays(LocalPeer peer, Instant after) {
+        List<Double> millis = samples.stream()
+                .filter(sample -> !sample.sentAt().isBefore(after))
+                .flatMap(sample -> peer
+                        .read(PeerRoutes.TRANSACTION.at(sample.payment().hex()))
+                        .flatMap(TransactionAnswer::inclusion)
+                        .flatMap(inclusion -> inclusion.finalityTime().finalAt())
+                        .map(time ->
+                                (double) Duration.between(sample.sentAt(), time).toMillis())
+                        .stream())
+                .toList();
+        if (millis.isEmpty()) {
+            return Optional.empty();
         }
-        return millis.stream().sorted().toList();
+        Distribution all = new Distribution(millis);
+        return Optional.of(new Delays(Math.round(all.median()), Math.round(all.quantile(0.99))));
     }
 
-    private void addRates(ObjectNode result, Expense expense, long payments, double raw) {
+    private Rates rates(Expense expense, long payments, double raw) {
         double rate = payments / expense.seconds();
-        result.put("finalPerSecond", Math.round(rate))
-                .put("cpuMillisPerTransactionAndPeer", round(expense.cpuMillis() / payments / load.peers()))
-                .put("signatureLimitPerSecond", Math.round(raw / load.peers()))
-                .put("shareOfLimit", round(rate * load.peers() / raw));
-    }
-
-    private static void addDelays(ObjectNode result, List<Long> millisToFinal) {
-        if (!millisToFinal.isEmpty()) {
-            Distribution all = Distribution.of(millisToFinal.stream().mapToDouble(Long::doubleValue));
-            result.put("millisToFinalMedian", Math.round(all.median()))
-                    .put("millisToFinalP99", Math.round(all.quantile(0.99)));
-        }
-    }
-
-    private static double round(double value) {
-        return Math.round(value * 1_000) / 1_000.0;
+        return new Rates(
+                Math.round(rate),
+                Rounding.thousandths(expense.cpuMillis() / payments / load.peers()),
+                Math.round(raw / load.peers()),
+                Rounding.thousandths(rate * load.peers() / raw));
     }
 }

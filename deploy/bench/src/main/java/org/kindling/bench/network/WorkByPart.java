@@ -1,14 +1,14 @@
 package org.kindling.bench.network;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.kindling.bench.Rounding;
 
 /**
  * CPU time of peers by kind of work, which the names of their threads show. Linux only: elsewhere all are zero.
@@ -73,12 +73,12 @@ record WorkByPart(Map<Part, Long> millis) {
     }
 
     /** Milliseconds since an earlier measurement, divided by this number. */
-    ObjectNode since(WorkByPart earlier, double divisor) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+    Map<String, Double> since(WorkByPart earlier, double divisor) {
+        Map<String, Double> parts = new LinkedHashMap<>();
         for (Part part : Part.values()) {
             long used = millis.getOrDefault(part, 0L) - earlier.millis.getOrDefault(part, 0L);
-            json.put(part.key, Math.round(used / divisor * 1_000) / 1_000.0);
+            parts.put(part.key, Rounding.thousandths(used / divisor));
         }
-        return json;
+        return parts;
     }
 }

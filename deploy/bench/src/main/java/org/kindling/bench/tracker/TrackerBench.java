@@ -1,7 +1,5 @@
 package org.kindling.bench.tracker;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -67,8 +65,19 @@ public final class TrackerBench {
         FileAccess.set(folder, "rwxr-xr-x");
     }
 
+    /** @param trackers by the name of the tracker, then of the load or {@code memory}, then of the figure */
+    public record Result(
+            int cores,
+            int rounds,
+            int requestsAtOnce,
+            int peersWanted,
+            Map<String, Map<String, Map<String, Spread>>> trackers) {}
+
+    /** One figure over all rounds. */
+    public record Spread(double median, double min, double max) {}
+
     /** Measures each tracker. */
-    public ObjectNode run(List<TrackerSubject> subjects) throws IOException {
+    public Result run(List<TrackerSubject> subjects) throws IOException {
         for (int round = 1; round <= plan.rounds(); round++) {
             for (TrackerSubject subject : subjects) {
                 progress.accept("round " + round + " of " + plan.rounds() + ": " + subject.name());
@@ -79,15 +88,14 @@ public final class TrackerBench {
                 }
             }
         }
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put("cores", Runtime.getRuntime().availableProcessors())
-                .put("rounds", plan.rounds())
-                .put("requestsAtOnce", TrackerLoad.AT_ONCE)
-                .put("peersWanted", AnnounceLoad.WANT);
-        ObjectNode trackers = json.putObject("trackers");
-        resultsByName.forEach((name, results) -> trackers.set(name, results.json()));
-        return json;
+        Map<String, Map<String, Map<String, Spread>>> trackers = new LinkedHashMap<>();
+        resultsByName.forEach((name, results) -> trackers.put(name, results.spreads()));
+        return new Result(
+                Runtime.getRuntime().availableProcessors(),
+                plan.rounds(),
+                TrackerLoad.AT_ONCE,
+                AnnounceLoad.WANT,
+                trackers);
     }
 
     private void measureLoads(TrackerSubject subject, TrackerFigures results) throws IOException {
@@ -218,26 +226,26 @@ public final class TrackerBench {
             put(memory, "bytesPerPeerAt" + peers, (double) bytes / peers);
         }
 
-        ObjectNode json() {
-            ObjectNode json = JsonNodeFactory.instance.objectNode();
-            loads.forEach((name, figures) -> put(json.putObject(name), figures));
-            put(json.putObject("memory"), memory);
-            return json;
+        Map<String, Map<String, Spread>> spreads() {
+            Map<String, Map<String, Spread>> all = new LinkedHashMap<>();
+            loads.forEach((name, figures) -> all.put(name, spreads(figures)));
+            all.put("memory", spreads(memory));
+            return all;
+        }
+
+        private static Map<String, Spread> spreads(Map<String, List<Double>> figures) {
+            Map<String, Spread> all = new LinkedHashMap<>();
+            figures.forEach((name, values) -> all.put(
+                    name,
+                    new Spread(
+                            rounded(new Distribution(values).median()),
+                            rounded(Collections.min(values)),
+                            rounded(Collections.max(values)))));
+            return all;
         }
 
         private static void put(Map<String, List<Double>> figures, String name, double value) {
             figures.computeIfAbsent(name, none -> new ArrayList<>()).add(value);
-        }
-
-        private static void put(ObjectNode json, Map<String, List<Double>> figures) {
-            figures.forEach((name, values) -> {
-                List<Double> sorted = new ArrayList<>(values);
-                Collections.sort(sorted);
-                json.putObject(name)
-                        .put("median", rounded(new Distribution(sorted).median()))
-                        .put("min", rounded(sorted.get(0)))
-                        .put("max", rounded(sorted.get(sorted.size() - 1)));
-            });
         }
 
         /** Rounds to an integer from 100 on, and to two decimals below. */

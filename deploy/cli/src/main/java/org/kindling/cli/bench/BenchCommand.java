@@ -1,10 +1,7 @@
 package org.kindling.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.kindling.bench.cpu.LabBench;
 import org.kindling.bench.cpu.SignatureBench;
@@ -14,6 +11,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.localnet.FigureTable;
 import org.kindling.localnet.process.Folders;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
@@ -131,16 +129,14 @@ public final class BenchCommand implements OptionalCommand {
             @Mixin Printer printer) {
         Path folder = Folders.temporary("bench");
         try {
-            ObjectNode result = new SyncBench(
+            SyncBench.Result result = new SyncBench(
                             positive(transactions, "--transactions"),
                             positive(sources, "--sources"),
                             folder,
                             printer::message)
                     .run();
             print(printer, result);
-            return result.path("verdict").asText().equals("ok")
-                    ? ExitCode.OK.code()
-                    : ExitCode.VERIFICATION_FAILED.code();
+            return result.isOk() ? ExitCode.OK.code() : ExitCode.VERIFICATION_FAILED.code();
         } catch (IOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
         } finally {
@@ -155,25 +151,11 @@ public final class BenchCommand implements OptionalCommand {
         return value;
     }
 
-    static void print(Printer printer, ObjectNode result) {
+    static void print(Printer printer, Record result) {
         if (printer.isJson()) {
             printer.json(result);
-            return;
+        } else {
+            printer.table(List.of("figure", "value"), FigureTable.rows(result));
         }
-        List<List<String>> rows = new ArrayList<>();
-        addRows("", result, rows);
-        printer.table(List.of("figure", "value"), rows);
-    }
-
-    private static void addRows(String path, JsonNode node, List<List<String>> rows) {
-        node.properties().forEach(field -> {
-            String name = path + field.getKey();
-            JsonNode value = field.getValue();
-            if (value.isObject()) {
-                addRows(name + ".", value, rows);
-            } else {
-                rows.add(List.of(name, value.asText()));
-            }
-        });
     }
 }

@@ -1,6 +1,5 @@
 package org.kindling.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Option;
 final class BenchPeerCommands {
     private BenchPeerCommands() {}
 
-    private static void run(Printer printer, Function<Path, Callable<ObjectNode>> bench) {
+    private static void run(Printer printer, Function<Path, Callable<Record>> bench) {
         Path folder = Folders.temporary("bench");
         try {
             BenchCommand.print(printer, bench.apply(folder).call());

@@ -1,9 +1,9 @@
 package org.kindling.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.JsonInline;
 import org.kindling.bench.network.AnvilBench;
 import org.kindling.bench.network.ThroughputBench;
 import org.kindling.cli.network.StakeOption;
@@ -85,6 +85,9 @@ final class BenchThroughputCommand implements Runnable {
             description = "Path of anvil, if it is not on the PATH.")
     private String anvil;
 
+    /** What the command prints. */
+    private record Compared(@JsonInline ThroughputBench.Result own, Optional<AnvilBench.Result> anvil) {}
+
     /** The only program to compare payments with. */
     static final class Rival implements ITypeConverter<String> {
         @Override
@@ -106,12 +109,11 @@ final class BenchThroughputCommand implements Runnable {
                 StakeOption.slot(slot));
         Path folder = Folders.temporary("bench");
         try {
-            Optional<ObjectNode> rival = against == null
+            Optional<AnvilBench.Result> rival = against == null
                     ? Optional.empty()
                     : Optional.of(new AnvilBench(anvil, accounts, transactions, folder, printer::message).run());
-            ObjectNode result = new ThroughputBench(load, folder, printer::message).run();
-            rival.ifPresent(figures -> result.set("anvil", figures));
-            BenchCommand.print(printer, result);
+            ThroughputBench.Result result = new ThroughputBench(load, folder, printer::message).run();
+            BenchCommand.print(printer, new Compared(result, rival));
         } catch (StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
         } finally {

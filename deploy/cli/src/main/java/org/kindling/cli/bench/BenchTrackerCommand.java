@@ -1,6 +1,5 @@
 package org.kindling.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -93,7 +92,7 @@ final class BenchTrackerCommand implements Runnable {
         Path folder = Folders.temporary("bench");
         try {
             List<TrackerSubject> subjects = against == null ? installed(folder, printer) : List.of(running(against));
-            ObjectNode result = new TrackerBench(plan(), printer::message).run(subjects);
+            TrackerBench.Result result = new TrackerBench(plan(), printer::message).run(subjects);
             BenchCommand.print(printer, result);
         } catch (IOException | UncheckedIOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);

@@ -1,14 +1,14 @@
 package org.kindling.cli.localnet;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,11 +22,11 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.Draft;
 import org.kindling.files.FileFailure;
+import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.compare.Calibration;
 import org.kindling.localnet.compare.Figure;
 import org.kindling.localnet.compare.PlanFile;
 import org.kindling.localnet.compare.PngDrawing;
-import org.kindling.localnet.compare.ProcessNetwork;
 import org.kindling.localnet.compare.RealRun;
 import org.kindling.localnet.compare.ReportFiles;
 import org.kindling.localnet.compare.Summary;
@@ -121,6 +121,21 @@ public final class CompareCommand implements Runnable {
             return PlanFile.INCLUDED.iterator();
         }
     }
+
+    /** The output of {@code --json}; the keys of the maps are the slugs of designs and figures. */
+    private record Compared(
+            String plan,
+            int members,
+            int seeds,
+            Map<String, Map<String, Double>> designs,
+            Map<String, List<String>> best,
+            Map<String, String> definitions,
+            List<String> notes,
+            List<String> warnings,
+            List<Path> files) {}
+
+    /** The output of {@code --json} with {@code --calibrate}. */
+    private record Calibrated(String plan, int members, Map<String, Calibration.Agreement> figures) {}
 
     @Mixin
     private OverwriteOption overwrite;
@@ -219,16 +234,25 @@ public final class CompareCommand implements Runnable {
                         (done, all, share) -> printer.message(done + " of " + Summary.counted(all, "simulated run")),
                         stopper::isStopped);
         Path folder = Folders.temporary("calibration");
-        try (ProcessNetwork network = new ProcessNetwork(folder, peers, Comparison.SLOT_MILLIS)) {
+        try (LocalNetwork network = LocalNetwork.builder(folder)
+                .name("calibration")
+                .peers(peers)
+                .accounts(peers)
+                .slot(Duration.ofMillis(Comparison.SLOT_MILLIS))
+                .processes(true)
+                .build()) {
             network.start(printer::message, stopper);
             printer.message("the network runs; the plan takes " + failures.seconds() + " s");
-            RealRun run = new RealRun(failures, network, peers, stopper);
+            RealRun run = new RealRun(failures, network, stopper);
             RunResult real = run.run();
             if (stopper.isStopped()) {
                 throw new CommandFailed(ExitCode.FAILED, "interrupted before the plan had ended");
             }
             Summary summary = new Summary(failures, peers, simulated);
-            print(failures, new Calibration(summary, real, network.startSeconds(), run.overloaded()));
+            List<Double> startSeconds = network.peers().stream()
+                    .flatMap(peer -> peer.startSeconds().stream())
+                    .toList();
+            print(failures, new Calibration(summary, real, startSeconds, run.overloaded()));
         } catch (StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } finally {
@@ -238,12 +262,7 @@ public final class CompareCommand implements Runnable {
 
     private void print(FailurePlan failures, Calibration calibration) {
         if (printer.isJson()) {
-            ObjectNode shape = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("plan", failures.name())
-                    .put("members", peers);
-            shape.set("figures", calibration.json());
-            printer.json(shape);
+            printer.json(new Calibrated(failures.name(), peers, calibration.agreements()));
             return;
         }
         printer.line(failures.title());
@@ -267,26 +286,30 @@ public final class CompareCommand implements Runnable {
 
     private void print(FailurePlan failures, Summary summary, List<Path> files) {
         if (printer.isJson()) {
-            ObjectNode shape = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("plan", failures.name())
-                    .put("members", peers)
-                    .put("seeds", summary.seeds());
-            ObjectNode designs = shape.putObject("designs");
-            ObjectNode best = shape.putObject("best");
-            ObjectNode definitions = shape.putObject("definitions");
+            Map<String, Map<String, Double>> designs = new LinkedHashMap<>();
+            Map<String, List<String>> best = new LinkedHashMap<>();
+            Map<String, String> definitions = new LinkedHashMap<>();
             for (Design design : summary.designs()) {
-                ObjectNode medians = designs.putObject(design.slug());
+                Map<String, Double> medians = new LinkedHashMap<>();
                 for (Figure figure : Figure.values()) {
                     medians.put(figure.slug(), summary.median(figure, design));
                 }
-                summary.wins(design).stream().map(Figure::slug).forEach(best.putArray(design.slug())::add);
+                designs.put(design.slug(), medians);
+                best.put(
+                        design.slug(),
+                        summary.wins(design).stream().map(Figure::slug).toList());
                 definitions.put(design.slug(), design.definition());
             }
-            summary.notes().forEach(shape.putArray("notes")::add);
-            PlanFile.warnings(failures, peers).forEach(shape.putArray("warnings")::add);
-            files.forEach(file -> shape.withArray("files").add(file.toString()));
-            printer.json(shape);
+            printer.json(new Compared(
+                    failures.name(),
+                    peers,
+                    summary.seeds(),
+                    designs,
+                    best,
+                    definitions,
+                    summary.notes(),
+                    PlanFile.warnings(failures, peers),
+                    files));
             return;
         }
         printer.line(failures.title());

@@ -3,11 +3,6 @@ package org.kindling.cli.localnet;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.ConsensusOption;
@@ -16,18 +11,23 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalNetworkBuilder;
 import org.kindling.localnet.demo.DemoOutput;
 import org.kindling.localnet.demo.DemoResult;
 import org.kindling.localnet.demo.Demonstration;
 import org.kindling.localnet.process.Folders;
 import org.kindling.localnet.process.MachineShare;
 import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.show.NetworkPage;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.lab.compare.Design;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -59,12 +59,8 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 verdict ok, 1 any other verdict."
         })
 public final class DemoCommand implements Callable<Integer> {
-    private static final int ACCOUNTS = 8;
     private static final long INTERVAL_MILLIS = 1_000;
     private static final long REWARD = 50;
-    /** Rationale: more validators cost CPU time on this machine and show nothing new. */
-    private static final int VALIDATORS_MAX = 20;
-
     private static final int HALF_LIFE_BLOCKS = 20;
     private static final double HASHES_PER_SECOND_MAX = 12_000;
     private static final String NAME = "demo";
@@ -97,9 +93,10 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--mode",
             defaultValue = "hybrid",
             paramLabel = "MODE",
-            completionCandidates = ModeNames.class,
+            converter = DesignNames.Demonstrated.class,
+            completionCandidates = DesignNames.Demonstrated.class,
             description = "hybrid starts a tracker and kills it, pure never starts one (default: ${DEFAULT-VALUE}).")
-    private Mode mode;
+    private Design mode;
 
     @Mixin
     private ConsensusOption consensus;
@@ -115,22 +112,6 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object on stdout and the progress on stderr.")
     private boolean isJson;
 
-    /** Whether the network starts with a tracker. */
-    enum Mode {
-        HYBRID,
-        PURE
-    }
-
-    /** The modes in lower case, for shell completion. */
-    static final class ModeNames implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return Arrays.stream(Mode.values())
-                    .map(mode -> mode.name().toLowerCase(Locale.ROOT))
-                    .iterator();
-        }
-    }
-
     @Override
     public Integer call() {
         if (peers < 3 || peers > 200) {
@@ -140,31 +121,30 @@ public final class DemoCommand implements Callable<Integer> {
         consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, StakeOption.FLAGS);
         long slotMillis = consensus.isStake() ? slot.millis(peers, INTERVAL_MILLIS) : INTERVAL_MILLIS;
         Path folder = isKept ? Folders.kept("demo") : Folders.temporary("demo");
-        List<KeyPair> validators = StakeNetwork.freshKeys(consensus.isStake() ? Math.min(peers, VALIDATORS_MAX) : 0);
-        NetworkSpec network = consensus.isStake() ? onStake(validators, slotMillis) : onWork();
+        LocalNetworkBuilder builder = LocalNetwork.builder(folder)
+                .name(NAME)
+                .peers(peers)
+                .accounts(Demonstration.ACCOUNTS)
+                .slot(Duration.ofMillis(slotMillis))
+                .tracker(mode.hasTracker())
+                .limits(limits());
         DemoOutput demoOutput = new DemoOutput(
                 isJson ? spec.commandLine().getErr() : spec.commandLine().getOut(),
                 !isJson && CommandLine.Help.Ansi.AUTO.enabled());
-        Demonstration demonstration = new Demonstration(
-                new Demonstration.Plan(
-                        network,
-                        accounts(),
-                        validators,
-                        peers,
-                        time,
-                        seed,
-                        mode == Mode.PURE,
-                        isKept,
-                        limits(),
-                        folder),
-                demoOutput);
-        printPlan(demoOutput, network, folder);
-        ShutdownSignal.prepare(demonstration::abort);
-        try {
-            DemoResult demoResult = demonstration.run(verdict -> printResult(demoOutput, verdict), page -> {
-                demoOutput.event("the network keeps running until Ctrl-C; its page is " + page);
-                ShutdownSignal.await();
-            });
+        Stopper stopper = new Stopper();
+        ShutdownSignal.prepare(stopper::stop);
+        try (LocalNetwork network = (consensus.isStake() ? builder : builder.spec(onWork())).build()) {
+            printPlan(demoOutput, network, folder);
+            Demonstration demonstration = new Demonstration(network, time, seed, demoOutput, stopper);
+            DemoResult demoResult = demonstration.run();
+            printResult(demoOutput, demoResult);
+            if (isKept) {
+                demonstration.resumeBlocks();
+                try (NetworkPage page = NetworkPage.of(network)) {
+                    demoOutput.event("the network keeps running until Ctrl-C; its page is " + page.url());
+                    ShutdownSignal.await();
+                }
+            }
             return demoResult.isOk() ? ExitCode.OK.code() : ExitCode.FAILED.code();
         } catch (StartFailed | UncheckedIOException e) {
             throw new CommandFailed(ExitCode.FAILED, "the demonstration broke off: " + e.getMessage(), e);
@@ -175,29 +155,17 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    private static NetworkSpec onStake(List<KeyPair> validators, long slotMillis) {
-        return StakeNetwork.development(NAME, validators, slotMillis, ACCOUNTS);
-    }
-
     private NetworkSpec onWork() {
         double hashRate = peers * limits().mining().hashesPerSecond();
         return WorkNetwork.spec(new WorkNetwork.Plan(
                 NAME,
-                WalletCommand.PREFIX,
+                StakeNetwork.PREFIX,
                 System.currentTimeMillis(),
                 INTERVAL_MILLIS,
                 INTERVAL_MILLIS * HALF_LIFE_BLOCKS,
                 hashRate,
                 REWARD,
-                DevKeys.allocations(NAME, ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
-    }
-
-    private static List<KeyPair> accounts() {
-        List<KeyPair> accounts = new ArrayList<>();
-        for (int i = 0; i < ACCOUNTS; i++) {
-            accounts.add(DevKeys.key(NAME, i));
-        }
-        return accounts;
+                DevKeys.allocations(NAME, Demonstration.ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
     }
 
     /** Caps the hash rate of all miners together at a tenth of a core. */
@@ -208,18 +176,19 @@ public final class DemoCommand implements Callable<Integer> {
                 .withMining(new Limits.Mining(each, standard.sliceMillis(), standard.templateMillis()));
     }
 
-    private void printPlan(DemoOutput demoOutput, NetworkSpec network, Path folder) {
+    private void printPlan(DemoOutput demoOutput, LocalNetwork local, Path folder) {
+        NetworkSpec network = local.spec();
         demoOutput.plain("Kindling demonstration: " + peers + " peers, " + duration + ", seed " + seed + ", "
-                + mode.name().toLowerCase(Locale.ROOT));
+                + mode.shortName());
         demoOutput.plain("  network       " + network.id().hex());
         demoOutput.plain("  blocks        one every " + network.blockIntervalMillis() / 1_000.0 + " s");
         demoOutput.plain("  data          " + folder + (isKept ? "" : " (removed at the end)"));
-        for (int i = 0; i < ACCOUNTS; i++) {
-            KeyPair account = accounts().get(i);
+        for (int i = 0; i < Demonstration.ACCOUNTS; i++) {
+            KeyPair account = local.wallet(i).key();
             String address = Address.of(account.publicKey()).text(network.addressPrefix());
             String wallet = "";
             if (isKept) {
-                Path file = folder.resolve("dev-" + (i + 1) + ".wallet");
+                Path file = NetworkDirectory.wallet(folder, i);
                 WalletFile.create(file, account);
                 wallet = "  " + file;
             }
@@ -230,7 +199,7 @@ public final class DemoCommand implements Callable<Integer> {
     private void printResult(DemoOutput demoOutput, DemoResult demoResult) {
         Printer printer = new Printer(spec);
         if (isJson) {
-            printer.json(demoResult.json());
+            printer.json(demoResult.figures());
         } else {
             demoOutput.verdict(demoResult);
         }

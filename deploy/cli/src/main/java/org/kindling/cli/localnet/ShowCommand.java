@@ -1,13 +1,10 @@
 package org.kindling.cli.localnet;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.HostPort;
@@ -16,14 +13,10 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.Folders;
-import org.kindling.localnet.process.StartFailed;
-import org.kindling.localnet.show.Architecture;
-import org.kindling.localnet.show.NetworkPlan;
-import org.kindling.localnet.show.Show;
-import org.kindling.localnet.show.ShowRun;
-import org.kindling.localnet.show.ShowServer;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.show.NetworkPage;
+import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.shell.Facilities;
-import org.kindling.tracker.gate.HostNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,9 +57,10 @@ public final class ShowCommand implements Runnable {
     @Option(
             names = "--only",
             paramLabel = "NETWORK",
-            completionCandidates = Architecture.Slugs.class,
+            converter = DesignNames.Shown.class,
+            completionCandidates = DesignNames.Shown.class,
             description = "Show one network: server, pure or hybrid.")
-    private @Nullable Architecture only;
+    private @Nullable Design only;
 
     @Option(
             names = "--listen",
@@ -84,69 +78,34 @@ public final class ShowCommand implements Runnable {
         }
         HostPort at = HostPort.parse(listen, "--listen");
         boolean isOpenToOthers = !isLoopback(at.host());
-        List<Architecture> kinds = only == null ? Arrays.asList(Architecture.values()) : List.of(only);
-        int peerCount = kinds.stream()
-                .mapToInt(kind -> kind == Architecture.SERVER ? 1 : peers)
+        List<Design> designs = only == null ? new DesignNames.Shown().designs() : List.of(only);
+        int peerCount = designs.stream()
+                .mapToInt(design -> design == Design.CLIENT_SERVER ? 1 : peers)
                 .sum();
-        long slotMillis = slot.millis(peerCount, SLOT_MILLIS_MIN);
+        Duration interval = Duration.ofMillis(slot.millis(peerCount, SLOT_MILLIS_MIN));
         Path folder = Folders.temporary("show");
         Facilities facilities = Facilities.open();
-        AtomicReference<@Nullable ShowServer> server = new AtomicReference<>();
-        Show show = new Show(
-                workers -> ShowRun.of(
-                        kinds.stream()
-                                .map(kind -> NetworkPlan.of(
-                                        kind, peers, slotMillis, facilities, at.host(), runFolder(folder)))
-                                .toList(),
-                        workers),
-                frame -> {
-                    ShowServer running = server.get();
-                    if (running != null) {
-                        running.send(frame);
-                    }
-                },
-                () -> true);
-        ShutdownSignal.prepare(show::abort);
-        try {
-            server.set(serve(facilities.vertx(), show, at, isOpenToOthers));
-            show.start(printer::message);
+        Stopper stopper = new Stopper();
+        ShutdownSignal.prepare(stopper::stop);
+        try (NetworkPage page = NetworkPage.of(
+                new NetworkPage.Plan(designs, peers, interval, folder),
+                new NetworkPage.Site(at.host(), at.port(), isOpenToOthers),
+                facilities,
+                stopper)) {
+            printer.result(
+                    new Served(page.url(), page.watchUrl()),
+                    "page     " + page.url() + "\nwatch    " + page.watchUrl()
+                            + "    without buttons, for others\nuntil Ctrl-C");
+            page.start(printer::message);
             ShutdownSignal.await();
-        } catch (StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } finally {
-            ShowServer running = server.get();
-            if (running != null) {
-                Await.result(running.close(), "the page's server did not stop");
-            }
-            show.close();
             Await.result(facilities.close(), "the event loops did not stop");
             Folders.delete(folder);
         }
     }
 
-    /** Each restart needs new directories. */
-    private static Path runFolder(Path folder) {
-        return folder.resolve("run-" + System.nanoTime());
-    }
-
-    private ShowServer serve(Vertx vertx, Show show, HostPort at, boolean isOpenToOthers) {
-        String token = ShowServer.token();
-        ShowServer server = Await.result(
-                ShowServer.start(vertx, show, new HostNames(at.host(), List.of()), at.port(), token, isOpenToOthers),
-                "cannot serve the page at " + at.host() + ":" + at.port() + "; choose another address with --listen");
-        String url = "http://" + HostNames.bracketed(at.host()) + ":" + server.port() + "/";
-        if (printer.isJson()) {
-            printer.json(JsonNodeFactory.instance
-                    .objectNode()
-                    .put("page", url + "#" + token)
-                    .put("watch", url));
-        } else {
-            printer.line("page     " + url + "#" + token);
-            printer.line("watch    " + url + "    without buttons, for others");
-            printer.line("until Ctrl-C");
-        }
-        return server;
-    }
+    /** The output of {@code --json}. */
+    private record Served(String page, String watch) {}
 
     private static boolean isLoopback(String host) {
         try {

@@ -1,8 +1,5 @@
 package org.kindling.cli.localnet;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,12 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
-import org.kindling.cli.localnet.UpNetwork.Member;
 import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
@@ -25,20 +23,20 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.FolderLock;
-import org.kindling.files.TextFile;
-import org.kindling.localnet.process.MachineShare;
-import org.kindling.localnet.process.PeerWaves;
-import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalTracker;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.show.NetworkPage;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Command;
@@ -67,11 +65,7 @@ public final class UpCommand implements Runnable {
     private static final int PEERS = 4;
     private static final long REWARD = 50;
     private static final long INTERVAL_MILLIS = 2_000;
-    /** Rationale: more validators cost CPU time on this machine without a benefit. */
-    private static final int VALIDATORS_MAX = 20;
-
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
-    private static final long POLL_MILLIS = 200;
 
     @Spec
     private CommandSpec spec;
@@ -111,7 +105,8 @@ public final class UpCommand implements Runnable {
         if (peers < 1 || peers > 200) {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 1 to 200");
         }
-        if (FolderLock.isHeldElsewhere(lockFolder(data)) || FolderLock.isHeldElsewhere(data.resolve("peer-1"))) {
+        if (FolderLock.isHeldElsewhere(lockFolder(data))
+                || FolderLock.isHeldElsewhere(NetworkDirectory.peer(data, 0))) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "the network in '" + data
@@ -119,13 +114,17 @@ public final class UpCommand implements Runnable {
                             + ShellWord.of(data));
         }
         NetworkSpec network = network();
-        ShutdownSignal.prepare();
+        Stopper stopper = new Stopper();
+        ShutdownSignal.prepare(stopper::stop);
         try {
             Path own = Files.createDirectories(lockFolder(data));
             FolderLock lock = FolderLock.take(own, "network", () -> {});
-            Stopper watch = new StopRequest(own).watch(ShutdownSignal::stop);
+            Stopper watch = new StopRequest(own).watch(() -> {
+                ShutdownSignal.stop();
+                stopper.stop();
+            });
             try (lock) {
-                run(network);
+                run(network, stopper);
             } finally {
                 watch.stop();
             }
@@ -143,27 +142,38 @@ public final class UpCommand implements Runnable {
 
     /** The data directories of the peers of a network. */
     public static List<Path> peerFolders(Path data) {
-        return Stream.iterate(1, number -> number + 1)
-                .map(number -> data.resolve("peer-" + number))
+        return Stream.iterate(0, number -> number + 1)
+                .map(number -> NetworkDirectory.peer(data, number))
                 .takeWhile(Files::exists)
                 .toList();
     }
 
-    private void run(NetworkSpec network) {
+    private void run(NetworkSpec network, Stopper stopper) {
         Printer printer = new Printer(spec);
-        try (UpNetwork up = new UpNetwork(data, network, isProcesses, MachineShare.limits(peers), printer::message)) {
-            Optional<String> tracker = isTrackerless ? Optional.empty() : Optional.of(up.startTracker());
-            startPeers(up, tracker, printer);
-            awaitAnswers(up.members(), printer);
-            if (!ShutdownSignal.isRequested()) {
-                warnIfTooFew(network);
-                announce(network, tracker, up.openPage(), up.members());
-            } else {
+        List<ValidatorKey> keys = new ArrayList<>();
+        try (LocalNetwork up = LocalNetwork.builder(data)
+                .spec(network)
+                .peers(peers)
+                .tracker(!isTrackerless)
+                .processes(isProcesses)
+                .keyReader(file -> {
+                    keys.add(ValidatorKey.open(file));
+                    return keys.get(keys.size() - 1).key();
+                })
+                .onExit(printer::message)
+                .build()) {
+            start(up, stopper, printer);
+            if (stopper.isStopped()) {
                 Failures.interrupted();
+                return;
             }
-            ShutdownSignal.await();
-        } catch (StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+            warnIfTooFew(network);
+            try (NetworkPage page = isProcesses ? null : NetworkPage.of(up)) {
+                announce(up, Optional.ofNullable(page).map(NetworkPage::url));
+                ShutdownSignal.await();
+            }
+        } finally {
+            keys.forEach(ValidatorKey::close);
         }
     }
 
@@ -173,40 +183,18 @@ public final class UpCommand implements Runnable {
         return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
     }
 
-    /** Waits without a time limit, because a peer with a long history may start for minutes. */
-    private void awaitAnswers(List<Member> members, Printer printer) {
-        List<Member> silent = new ArrayList<>(members);
-        while (!ShutdownSignal.isRequested()) {
-            silent.removeIf(Member::answers);
-            if (silent.isEmpty()) {
-                return;
+    /** If only links are missing, the network keeps running with a warning. */
+    private void start(LocalNetwork up, Stopper stopper, Printer printer) {
+        Consumer<String> progress = message -> printProgress(message, printer);
+        try {
+            up.start(progress, stopper);
+        } catch (StartFailed failure) {
+            if (up.peers().size() < peers) {
+                throw failure;
             }
-            silent.stream().filter(member -> !member.isRunning()).findFirst().ifPresent(ended -> {
-                throw new StartFailed("the peer in " + ended.folder() + " ended before it was ready; its log is "
-                        + ended.folder().resolve("peer.log"));
-            });
-            printProgress((members.size() - silent.size()) + " of " + members.size() + " peers answer", printer);
-            ShutdownSignal.isRequestedWithin(POLL_MILLIS);
+            printer.message("warning: " + failure.getMessage());
         }
-    }
-
-    private void startPeers(UpNetwork up, Optional<String> tracker, Printer printer) {
-        PeerWaves<Member> waves = new PeerWaves<>(
-                peers,
-                Member::isLinked,
-                message -> printProgress(message, printer),
-                () -> ShutdownSignal.isRequestedWithin(POLL_MILLIS));
-        for (int number = 1; number <= peers && !ShutdownSignal.isRequested(); number++) {
-            Member next = up.startPeer(number, tracker);
-            try {
-                waves.started(next);
-            } catch (StartFailed stalled) {
-                if (number < peers) {
-                    throw stalled;
-                }
-                printer.message("warning: " + stalled.getMessage());
-            }
-        }
+        up.awaitAnswers(progress, stopper);
     }
 
     private void printProgress(String message, Printer printer) {
@@ -235,7 +223,7 @@ public final class UpCommand implements Runnable {
         NewFile.writeAll(data, NetworkFiles.SPEC_FILE, folder -> {
             NetworkFiles.write(folder, consensus.isStake() ? onStake(cut, folder) : onWork(cut));
             for (int i = 0; i < DEV_ACCOUNTS; i++) {
-                WalletFile.create(folder.resolve("dev-" + (i + 1) + ".wallet"), DevKeys.key(cut, i));
+                WalletFile.create(NetworkDirectory.wallet(folder, i), DevKeys.key(cut, i));
             }
         });
         return NetworkFiles.read(data);
@@ -253,7 +241,7 @@ public final class UpCommand implements Runnable {
     }
 
     private NetworkSpec onStake(String name, Path keyFolder) {
-        List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, VALIDATORS_MAX));
+        List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, StakeNetwork.VALIDATORS_MAX));
         StakeNetwork.writeKeys(keyFolder, validators);
         return StakeNetwork.development(name, validators, slot.millis(peers, INTERVAL_MILLIS), DEV_ACCOUNTS);
     }
@@ -261,7 +249,7 @@ public final class UpCommand implements Runnable {
     private NetworkSpec onWork(String name) {
         return WorkNetwork.spec(new WorkNetwork.Plan(
                 name,
-                WalletCommand.PREFIX,
+                StakeNetwork.PREFIX,
                 System.currentTimeMillis(),
                 INTERVAL_MILLIS,
                 INTERVAL_MILLIS * 20,
@@ -270,36 +258,35 @@ public final class UpCommand implements Runnable {
                 DevKeys.allocations(name, DEV_ACCOUNTS, StakeNetwork.DEVELOPMENT_UNITS)));
     }
 
-    private void announce(NetworkSpec network, Optional<String> tracker, Optional<String> page, List<Member> members) {
+    /** The output of {@code --json}. */
+    private record Ready(NetworkId network, Optional<String> tracker, Optional<String> page, List<Peer> peers) {
+        record Peer(Path data, String api, long pid) {}
+    }
+
+    private void announce(LocalNetwork up, Optional<String> page) {
         Printer printer = new Printer(spec);
+        NetworkSpec network = up.spec();
+        Optional<String> tracker = up.tracker().map(LocalTracker::url);
+        List<Ready.Peer> members = up.peers().stream()
+                .map(peer -> new Ready.Peer(
+                        peer.directory(), peer.apiUrl(), peer.process().pid()))
+                .toList();
         if (isJson) {
-            ObjectNode shape = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("network", network.id().hex());
-            tracker.ifPresent(url -> shape.put("tracker", url));
-            page.ifPresent(url -> shape.put("page", url));
-            ArrayNode list = shape.putArray("peers");
-            for (Member member : members) {
-                list.addObject()
-                        .put("data", member.folder().toString())
-                        .put("api", api(member))
-                        .put("pid", member.pid());
-            }
-            printer.json(shape);
+            printer.json(new Ready(network.id(), tracker, page, members));
             return;
         }
         printer.line("network " + network.name() + "  " + network.id().hex());
         tracker.ifPresent(url -> printer.line("tracker " + url));
         page.ifPresent(url -> printer.line("page    " + url));
         List<List<String>> rows = new ArrayList<>();
-        for (Member member : members) {
-            rows.add(List.of(member.folder().toString(), api(member), Long.toString(member.pid())));
+        for (Ready.Peer member : members) {
+            rows.add(List.of(member.data().toString(), member.api(), Long.toString(member.pid())));
         }
         printer.line("");
         printer.table(List.of("data", "API and page", "process"), rows);
         printer.line("");
         for (int i = 0; i < DEV_ACCOUNTS; i++) {
-            Path wallet = data.resolve("dev-" + (i + 1) + ".wallet");
+            Path wallet = NetworkDirectory.wallet(data, i);
             if (Files.exists(wallet)) {
                 printer.line(
                         wallet + "  " + Address.of(WalletFile.publicKey(wallet)).text(network.addressPrefix()));
@@ -307,15 +294,6 @@ public final class UpCommand implements Runnable {
         }
         printer.line("");
         printer.line("until Ctrl-C or 'kindling stop'; in another terminal: kindling status --data "
-                + ShellWord.of(data.resolve("peer-1")));
-    }
-
-    private static String api(Member member) {
-        try {
-            return TextFile.value(member.folder().resolve(RunningPeer.API_FILE));
-        } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.FAILED, "the peer in " + member.folder() + " did not write the URL of its API", e);
-        }
+                + ShellWord.of(NetworkDirectory.peer(data, 0)));
     }
 }

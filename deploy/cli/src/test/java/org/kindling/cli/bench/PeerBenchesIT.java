@@ -2,13 +2,15 @@ package org.kindling.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.json.Json;
 import org.kindling.bench.ledger.StallBench;
 import org.kindling.bench.ledger.StartupBench;
 import org.kindling.bench.ledger.StorageBench;
@@ -22,10 +24,11 @@ final class PeerBenchesIT {
     private Path folder;
 
     @Test
-    void propagationOfPaymentsAndBlocksIsMeasured() {
+    void propagationOfPaymentsAndBlocksIsMeasured() throws Exception {
         PropagationBench.Load load = new PropagationBench.Load(3, 20, 300, 1, 1, Optional.of(Duration.ofSeconds(1)));
 
-        ObjectNode result = new PropagationBench(load, folder, message -> {}).run();
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new PropagationBench(load, folder, message -> {}).run()));
 
         assertThat(result.path("paymentMillis").path("median").asDouble()).isPositive();
         assertThat(result.path("paymentsInBlock").path("median").asDouble()).isGreaterThanOrEqualTo(270);
@@ -33,7 +36,8 @@ final class PeerBenchesIT {
 
     @Test
     void storageIsComparedWithAPlainFile() throws Exception {
-        ObjectNode result = new StorageBench(2_000, 10_000, folder, message -> {}).run();
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new StorageBench(2_000, 10_000, folder, message -> {}).run()));
 
         assertThat(result.path("blocks").asInt()).isEqualTo(2);
         assertThat(result.path("shareOfRaw").asDouble()).isPositive();
@@ -46,7 +50,8 @@ final class PeerBenchesIT {
 
     @Test
     void startsAfterACleanStopAndAfterKillAreMeasured() throws Exception {
-        ObjectNode result = new StartupBench(2_000, 1, folder, message -> {}).run();
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new StartupBench(2_000, 1, folder, message -> {}).run()));
 
         assertThat(result.path("afterCleanStopSeconds").asDouble()).isPositive();
         assertThat(result.path("afterKillSeconds").asDouble()).isPositive();
@@ -54,7 +59,7 @@ final class PeerBenchesIT {
 
     @Test
     void aStalledPeerIsComparedWithAHealthyOne() throws Exception {
-        ObjectNode result = new StallBench(200, 1, folder, message -> {}).run();
+        JsonNode result = new ObjectMapper().readTree(Json.write(new StallBench(200, 1, folder, message -> {}).run()));
 
         assertThat(result.path("stalled").path("slotsNotFinal").asInt()).isGreaterThanOrEqualTo(200);
         assertThat(result.path("healthy").path("slotsNotFinal").asInt()).isEqualTo(2);
@@ -64,10 +69,10 @@ final class PeerBenchesIT {
     }
 
     @Test
-    void memoryIsMeasuredIdleAndUnderLoad() {
+    void memoryIsMeasuredIdleAndUnderLoad() throws Exception {
         MemoryBench.Plan plan = new MemoryBench.Plan(1, Duration.ofSeconds(1), 2_000);
 
-        ObjectNode result = new MemoryBench(plan, folder, message -> {}).run();
+        JsonNode result = new ObjectMapper().readTree(Json.write(new MemoryBench(plan, folder, message -> {}).run()));
 
         assertThat(result.path("idleMiB").asLong())
                 .isGreaterThan(result.path("emptyJvmMiB").asLong());

@@ -2,12 +2,14 @@ package org.kindling.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.json.Json;
 import org.kindling.bench.ledger.SyncBench;
 
 /** The sync benchmark with a short chain. */
@@ -19,7 +21,7 @@ class SyncBenchIT {
     void newPeerSynchronisesTheWholeChain() throws Exception {
         List<String> messages = new ArrayList<>();
 
-        ObjectNode result = new SyncBench(3_000, 2, folder, messages::add).run();
+        JsonNode result = new ObjectMapper().readTree(Json.write(new SyncBench(3_000, 2, folder, messages::add).run()));
 
         assertThat(result.path("verdict").asText()).isEqualTo("ok");
         assertThat(result.path("blocks").asInt()).isEqualTo(3);

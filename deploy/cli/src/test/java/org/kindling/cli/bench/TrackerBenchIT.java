@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.api.json.Json;
 import org.kindling.bench.tracker.TrackerBench;
 import org.kindling.bench.tracker.TrackerSubject;
 
@@ -32,7 +33,9 @@ class TrackerBenchIT {
         List<String> messages = new ArrayList<>();
         TrackerBench.Plan plan = new TrackerBench.Plan(1, Duration.ofMillis(200), 2_000, 3_000);
 
-        ObjectNode result = new TrackerBench(plan, messages::add).run(List.of(TrackerSubject.kindling(folder)));
+        JsonNode result = new ObjectMapper()
+                .readTree(Json.write(
+                        new TrackerBench(plan, messages::add).run(List.of(TrackerSubject.kindling(folder)))));
 
         JsonNode kindling = result.path("trackers").path("kindling");
         for (String load : LOADS) {

@@ -1,10 +1,10 @@
 package org.kindling.localnet.compare;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.RunResult;
 
@@ -102,15 +102,17 @@ public record Calibration(Summary simulated, RunResult real, List<Double> startS
         return String.format(Locale.ROOT, "%.1f", value);
     }
 
-    public ObjectNode json() {
-        ObjectNode shape = JsonNodeFactory.instance.objectNode();
+    /** One figure in JSON. */
+    public record Agreement(double simulated, double processes, boolean agree, String remark) {}
+
+    /** By the slug of each figure. */
+    public Map<String, Agreement> agreements() {
+        Map<String, Agreement> all = new LinkedHashMap<>();
         for (Row row : rows()) {
-            shape.putObject(row.slug())
-                    .put("simulated", row.simulated())
-                    .put("processes", row.real())
-                    .put("agree", row.remark().equals("agree"))
-                    .put("remark", row.remark());
+            all.put(
+                    row.slug(),
+                    new Agreement(row.simulated(), row.real(), row.remark().equals("agree"), row.remark()));
         }
-        return shape;
+        return all;
     }
 }

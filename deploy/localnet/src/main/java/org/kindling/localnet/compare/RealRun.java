@@ -1,7 +1,5 @@
 package org.kindling.localnet.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,12 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.FinalitySummary;
+import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.link.PeersAnswer;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.localnet.LocalTracker;
+import org.kindling.localnet.load.Acceptance;
+import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.lab.compare.Comparison;
@@ -26,15 +32,9 @@ import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FinalityGaps;
 import org.kindling.peer.lab.compare.PaymentTimes;
 import org.kindling.peer.lab.compare.RunResult;
-import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.ledger.TransactionBody;
 
 /** A failure plan with real processes, measured like a simulated run of the hybrid design. */
 public final class RealRun {
@@ -45,25 +45,22 @@ public final class RealRun {
     /** As in the simulation, it makes no other payments in a plan with a double spend. */
     private static final int DOUBLE_SPENDER = 0;
 
-    private static final Height EXPIRY = Height.of(100_000);
-
     private final FailurePlan plan;
     private final int founders;
-    private final ProcessNetwork network;
+    private final LocalNetwork network;
+    private final LocalTracker tracker;
     private final Stopper stopper;
-    private final ExecutorService workers = Executors.newCachedThreadPool();
+    private final PaymentLoad load;
     private final ChainWatch chain = new ChainWatch();
     private final PaymentTimes payments = new PaymentTimes();
     private final FinalityGaps gaps = new FinalityGaps();
     private final DoubleSpends doubleSpends;
     private final Set<Long> conflicts = new HashSet<>();
     private final Set<Integer> overloaded = new HashSet<>();
-    private final Set<Integer> paying = new ConcurrentSkipListSet<>();
-    private final Map<Long, String> finalBlocks = new ConcurrentHashMap<>();
+    private final Map<Long, Hash> finalBlocks = new HashMap<>();
     private final List<Newcomer> newcomers = new ArrayList<>();
     private final Map<Integer, Double> joinedAfter = new LinkedHashMap<>();
-    private long startNanos;
-    private int members;
+    private volatile long startNanos;
     private double longestGapSeconds;
 
     /** Counts from the moment its API answers, because simulated peers start at once. */
@@ -79,19 +76,21 @@ public final class RealRun {
         }
     }
 
-    /** @param network runs already */
-    public RealRun(FailurePlan plan, ProcessNetwork network, int founders, Stopper stopper) {
+    /** @param network runs already, with a tracker and a funded account for each founder */
+    public RealRun(FailurePlan plan, LocalNetwork network, Stopper stopper) {
         this.plan = plan;
         this.network = network;
-        this.founders = founders;
-        this.members = founders;
+        this.founders = network.founders();
+        this.tracker = network.tracker().orElseThrow();
         this.stopper = stopper;
-        this.doubleSpends = new DoubleSpends(network.spec(), network.account(DOUBLE_SPENDER));
+        this.doubleSpends =
+                new DoubleSpends(network.spec(), network.wallet(DOUBLE_SPENDER).key());
+        this.load = new PaymentLoad(network, founders, Optional.of(new SplittableRandom()), new Timing());
     }
 
     /** Returns after the length of the plan, or early if stopped. */
     public RunResult run() {
-        network.awaitAnswers(stopper);
+        network.awaitAnswers(message -> {}, stopper);
         Map<String, Long> receivedBefore = receivedByLink();
         startNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Comparison.LEAD_SECONDS);
         List<FailurePlan.Incident> waiting = new ArrayList<>(plan.incidents());
@@ -112,7 +111,7 @@ public final class RealRun {
                 observe();
             }
         } finally {
-            workers.shutdownNow();
+            load.close();
         }
         synchronized (payments) {
             return result(Double.isNaN(bytesPerMember) ? 0 : bytesPerMember);
@@ -140,7 +139,7 @@ public final class RealRun {
                 payments.refusedAsBusy(),
                 payments.finality(plan.seconds(), second(), longestGapSeconds),
                 doubleSpends.counts(),
-                new RunResult.Lies(network.tracker().misled().size(), /* suspecting= */ 0));
+                new RunResult.Lies(tracker.misled().size(), /* suspecting= */ 0));
     }
 
     /** Number of processes in which events waited for more than a quarter of a slot at some time. */
@@ -151,13 +150,12 @@ public final class RealRun {
     /** Bytes received so far on each link of each member. */
     private Map<String, Long> receivedByLink() {
         Map<String, Long> received = new HashMap<>();
-        for (int number : network.running()) {
-            for (JsonNode link : network.read(number, "/v1/peers")
-                    .map(answer -> answer.path("peers"))
-                    .orElse(MissingNode.getInstance())) {
-                String name = number + " " + link.path("node").asText() + " "
-                        + link.path("since").asText();
-                received.put(name, link.path("receivedBytes").asLong());
+        for (LocalPeer peer : network.running()) {
+            for (PeersAnswer.Link link :
+                    peer.read(PeerRoutes.PEERS.at()).map(PeersAnswer::peers).orElse(List.of())) {
+                received.put(
+                        peer.number() + " " + link.node().hex() + " " + link.since(),
+                        link.receivedBytes().orElse(0L));
             }
         }
         return received;
@@ -187,39 +185,35 @@ public final class RealRun {
     // ------------------------------------------------------------------ incidents
 
     private void happen(FailurePlan.Incident incident) {
-        List<Integer> running = new ArrayList<>(network.running());
-        Collections.shuffle(running);
+        List<LocalPeer> running = shuffled();
         switch (incident.kind()) {
             case NEWCOMERS -> add((int) incident.amount(), Optional.empty());
-            case INVITED -> add((int) incident.amount(), capsule(running));
-            case KILL_SERVERS -> network.tracker().kill();
+            case INVITED -> add((int) incident.amount(), network.invitation());
+            case KILL_SERVERS -> tracker.kill();
             case KILL_MEMBERS ->
                 running.subList(0, (int) Math.round(incident.amount() * running.size())).parallelStream()
-                        .forEach(network::kill);
+                        .forEach(LocalPeer::kill);
             case SPLIT -> {
+                int members = network.peers().size();
                 int from = (int) Math.round((1 - incident.amount()) * members);
-                Set<Integer> side = new HashSet<>();
-                IntStream.range(from, members).forEach(side::add);
-                network.split(side);
+                network.split(IntStream.range(from, members).boxed().collect(Collectors.toSet()));
             }
             case DOUBLE_SPEND -> spendTwice();
-            case LYING_TRACKER -> network.tracker().lie();
+            case LYING_TRACKER -> tracker.lie();
             case RESTORE -> network.restore();
         }
     }
 
-    private Optional<String> capsule(List<Integer> running) {
-        return running.stream()
-                .flatMap(number -> network.read(number, "/v1/capsule").stream())
-                .map(answer -> answer.path("capsule").asText())
-                .findFirst();
+    private List<LocalPeer> shuffled() {
+        List<LocalPeer> running = new ArrayList<>(network.running());
+        Collections.shuffle(running);
+        return running;
     }
 
-    private void add(int count, Optional<String> capsule) {
+    private void add(int count, Optional<Capsule> invitation) {
         for (int i = 0; i < count; i++) {
-            network.add(members, capsule);
-            newcomers.add(new Newcomer(members, capsule.isPresent()));
-            members++;
+            LocalPeer peer = invitation.isPresent() ? network.add(invitation.get()) : network.add();
+            newcomers.add(new Newcomer(peer.number(), invitation.isPresent()));
         }
     }
 
@@ -227,80 +221,52 @@ public final class RealRun {
 
     /** Each payee hands its payment to its own peer. */
     private void spendTwice() {
-        List<Integer> running =
-                network.running().stream().filter(number -> number < founders).toList();
-        List<Integer> payees = running.isEmpty() ? List.of() : List.of(running.get(0), running.get(running.size() - 1));
-        String account =
-                "/v1/accounts/" + doubleSpends.payer().text(network.spec().addressPrefix());
-        long nonce = payees.stream()
-                .flatMap(payee -> network.read(payee, account).stream())
-                .mapToLong(answer -> answer.path("nextNonce").asLong())
-                .max()
-                .orElse(0);
-        List<Transaction> two = doubleSpends.attempt(nonce, network.account(1), network.account(2));
-        for (int i = 0; i < payees.size(); i++) {
-            Transaction payment = two.get(i);
-            network.api(payees.get(i))
-                    .ifPresent(api -> workers.execute(() -> {
-                        if (Submission.of(api, payment) == Submission.ACCEPTED) {
-                            doubleSpends.accepted(payment.id());
-                        }
-                    }));
-        }
+        List<Optional<LocalPeer>> running = network.running().stream()
+                .filter(LocalPeer::isFounder)
+                .map(Optional::of)
+                .toList();
+        load.spendTwice(
+                doubleSpends,
+                network.wallet(1).key(),
+                network.wallet(2).key(),
+                running.isEmpty() ? running : List.of(running.get(0), running.get(running.size() - 1)));
     }
 
+    /** The payer is random, as in the simulation. */
     private void payOnce() {
-        List<Integer> ready = new ArrayList<>(network.running());
-        ready.removeIf(member -> member >= founders || paying.contains(member));
-        if (plan.has(FailurePlan.Kind.DOUBLE_SPEND)) {
-            ready.removeIf(member -> member == DOUBLE_SPENDER);
-        }
-        if (ready.isEmpty()) {
-            return;
-        }
-        Collections.shuffle(ready);
-        int payer = ready.get(0);
-        paying.add(payer);
-        workers.execute(() -> {
-            try {
-                pay(payer, ready.get(ready.size() - 1));
-            } finally {
-                paying.remove(payer);
-            }
-        });
+        load.payOnce(
+                shuffled().stream()
+                        .filter(LocalPeer::isFounder)
+                        .map(LocalPeer::number)
+                        .filter(member -> member != DOUBLE_SPENDER || !plan.has(FailurePlan.Kind.DOUBLE_SPEND))
+                        .toList(),
+                member -> Optional.of(network.peer(member)));
     }
 
-    private void pay(int payer, int payee) {
-        KeyPair key = network.account(payer);
-        Address address = Address.of(key.publicKey());
-        double submitted = second();
-        Optional<ApiClient> api = network.api(payer);
-        Optional<JsonNode> account = network.read(
-                payer, "/v1/accounts/" + address.text(network.spec().addressPrefix()));
-        if (api.isEmpty() || account.isEmpty()) {
+    /** A payment that is not accepted counts as failed unless a block contains it. */
+    private final class Timing implements PaymentLoad.Listener {
+        @Override
+        public void sending(Transaction payment) {
             synchronized (payments) {
-                payments.failed(submitted);
+                payments.submitted(payment.id(), second());
             }
-            return;
         }
-        Transaction payment = new TransactionBody(
-                        network.spec().id(),
-                        network.spec().branch(),
-                        key.publicKey(),
-                        account.get().path("nextNonce").asLong(),
-                        Amount.of(1),
-                        EXPIRY,
-                        Payload.Transfer.to(Address.of(network.account(payee).publicKey()), Amount.of(1)))
-                .sign(key);
-        synchronized (payments) {
-            payments.submitted(payment.id(), submitted);
+
+        @Override
+        public void answered(PaymentLoad.Attempt attempt) {
+            synchronized (payments) {
+                if (attempt.answer().isAccepted()) {
+                    payments.accepted(attempt.payment().id());
+                } else if (attempt.answer().kind() == Acceptance.Kind.BUSY) {
+                    payments.refusedAsBusy(attempt.payment().id());
+                }
+            }
         }
-        Submission answer = Submission.of(api.get(), payment);
-        synchronized (payments) {
-            switch (answer) {
-                case ACCEPTED -> payments.accepted(payment.id());
-                case BUSY -> payments.refusedAsBusy(payment.id());
-                case FAILED -> {} // counts as failed unless a block contains it
+
+        @Override
+        public void unreachable() {
+            synchronized (payments) {
+                payments.failed(second());
             }
         }
     }
@@ -308,11 +274,10 @@ public final class RealRun {
     // ------------------------------------------------------------------ observation
 
     private void observe() {
-        List<Integer> running = new ArrayList<>(network.running());
-        Collections.shuffle(running);
+        List<LocalPeer> running = shuffled();
         List<ChainWatch.Tip> tips = running.stream()
                 .limit(OBSERVED_MEMBERS)
-                .flatMap(number -> tip(number).stream())
+                .flatMap(peer -> tip(peer).stream())
                 .toList();
         tips.forEach(tip -> gaps.reached(tip.finalHeight(), second()));
         ChainWatch.Progress progress = chain.update(tips);
@@ -320,16 +285,17 @@ public final class RealRun {
         synchronized (payments) {
             payments.update(progress, second());
         }
-        running.stream().limit(1).filter(this::isOverloaded).forEach(overloaded::add);
+        running.stream().limit(1).filter(RealRun::isOverloaded).forEach(peer -> overloaded.add(peer.number()));
         long highest = tips.stream().mapToLong(ChainWatch.Tip::height).max().orElse(0);
         for (Newcomer newcomer : newcomers) {
             observe(newcomer, highest);
         }
     }
 
-    private boolean isOverloaded(int number) {
-        return network.read(number, "/v1/status")
-                .filter(status -> status.at("/load/eventWaitMillis").asLong() > Comparison.SLOT_MILLIS / 4)
+    private static boolean isOverloaded(LocalPeer peer) {
+        return peer.status()
+                .flatMap(StatusAnswer::load)
+                .filter(status -> status.eventWaitMillis() > Comparison.SLOT_MILLIS / 4)
                 .isPresent();
     }
 
@@ -337,7 +303,7 @@ public final class RealRun {
         if (joinedAfter.containsKey(newcomer.number)) {
             return;
         }
-        Optional<JsonNode> status = network.read(newcomer.number, "/v1/status");
+        Optional<StatusAnswer> status = network.peer(newcomer.number).status();
         if (status.isEmpty()) {
             return;
         }
@@ -346,42 +312,33 @@ public final class RealRun {
             newcomer.heightWanted = highest;
         }
         double waited = second() - newcomer.readySecond;
-        boolean hasLedger = status.get().path("links").asInt() > 0
-                && status.get().path("head").path("height").asLong() >= newcomer.heightWanted;
+        boolean hasLedger = status.get().links() > 0 && status.get().head().height() >= newcomer.heightWanted;
         if (hasLedger && waited <= PROMPT_SECONDS) {
             joinedAfter.put(newcomer.number, waited);
         }
     }
 
-    private Optional<ChainWatch.Tip> tip(int number) {
-        Optional<JsonNode> head = network.read(number, "/v1/head");
-        Optional<JsonNode> finality = network.read(number, "/v1/finality?count=1");
-        if (head.isEmpty() || finality.isEmpty()) {
-            return Optional.empty();
-        }
-        JsonNode last = finality.get().path("final");
-        long finalHeight = last.path("height").asLong();
-        String known = finalBlocks.putIfAbsent(finalHeight, last.path("block").asText());
-        if (known != null && !known.equals(last.path("block").asText())) {
-            conflicts.add(finalHeight);
-        }
-        ChainWatch.Tip tip = new ChainWatch.Tip(
-                Hash.fromHex(head.get().path("id").asText()),
-                head.get().path("height").asLong(),
-                finalHeight);
-        return Optional.of(chain.read(tip, id -> block(number, id)));
+    private Optional<ChainWatch.Tip> tip(LocalPeer peer) {
+        return peer.status().map(status -> {
+            FinalitySummary.Checkpoint last = status.finality().finalised();
+            if (!finalBlocks
+                    .computeIfAbsent(last.height(), height -> last.block())
+                    .equals(last.block())) {
+                conflicts.add(last.height());
+            }
+            ChainWatch.Tip tip =
+                    new ChainWatch.Tip(status.head().id(), status.head().height(), last.height());
+            return chain.read(tip, id -> block(peer, id));
+        });
     }
 
-    private Optional<ChainWatch.SeenBlock> block(int number, Hash id) {
-        return network.read(number, "/v1/blocks/" + id.hex()).map(block -> {
-            List<Hash> transactions = new ArrayList<>();
-            block.path("transactions")
-                    .forEach(transaction ->
-                            transactions.add(Hash.fromHex(transaction.path("id").asText())));
-            return new ChainWatch.SeenBlock(
-                    Hash.fromHex(block.path("parent").asText()),
-                    block.path("height").asLong(),
-                    transactions);
-        });
+    private static Optional<ChainWatch.SeenBlock> block(LocalPeer peer, Hash id) {
+        return peer.read(PeerRoutes.BLOCK.at(id.hex()))
+                .map(block -> new ChainWatch.SeenBlock(
+                        block.header().parent(),
+                        block.header().height(),
+                        block.transactions().stream()
+                                .map(TransactionSummary::id)
+                                .toList()));
     }
 }

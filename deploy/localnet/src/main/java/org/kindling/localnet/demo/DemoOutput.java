@@ -3,6 +3,7 @@ package org.kindling.localnet.demo;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
+import org.kindling.localnet.FigureTable;
 
 /** Prints one line per event of the demonstration, and its progress in between. */
 public final class DemoOutput {
@@ -51,14 +52,8 @@ public final class DemoOutput {
     public synchronized void verdict(DemoResult demoResult) {
         clear();
         out.println();
-        demoResult
-                .json()
-                .properties()
-                .forEach(field -> out.printf(
-                        Locale.ROOT,
-                        "  %-28s %s%n",
-                        field.getKey(),
-                        field.getValue().asText("none")));
+        FigureTable.rows(demoResult.figures())
+                .forEach(row -> out.printf(Locale.ROOT, "  %-28s %s%n", row.get(0), row.get(1)));
         out.println();
         out.println(demoResult.summary());
         out.flush();

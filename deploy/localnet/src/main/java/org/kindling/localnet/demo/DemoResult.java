@@ -1,9 +1,8 @@
 package org.kindling.localnet.demo;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Result of the demonstration, as the APIs of the peers report it.
@@ -95,26 +94,42 @@ public record DemoResult(
                 + " transactions are " + (finality.isOn() ? "final" : "in the ledger") + " on every peer.";
     }
 
-    public ObjectNode json() {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("peers", peers)
-                .put("joinedWithTracker", hadTracker ? joined : 0)
-                .put("trackerKilledAtHeight", hadTracker ? Long.valueOf(heightBefore) : null)
-                .put("joinedWithoutTracker", joinedWithoutTracker)
-                .put("restartedFromDisk", restartedFromDisk)
-                .put("heightAtEnd", heightAtEnd)
-                .put(
-                        "finalWhenTrackerWasKilled",
-                        finality.isOn() && hadTracker ? Long.valueOf(finality.heightBefore()) : null)
-                .put("finalAtEnd", finality.isOn() ? Long.valueOf(finality.heightAtEnd()) : null)
-                .put("transactionsSubmitted", transactionsSubmitted)
-                .put("transactionsOnEveryPeer", transactionsOnEveryPeer)
-                .put("transactionsFinal", finality.isOn() ? Integer.valueOf(finality.transactions()) : null)
-                .put("distinctTips", distinctTips)
-                .put("distinctStateRoots", distinctStateRoots)
-                .put("trackerCallsNeededAfterKill", trackerCallsNeededAfterKill)
-                .put("residentMiBPerPeer", residentMiBPerPeer)
-                .put("verdict", verdict());
+    /** The figures that the command prints; null where one does not apply. */
+    public record Figures(
+            int peers,
+            int joinedWithTracker,
+            @Nullable Long trackerKilledAtHeight,
+            int joinedWithoutTracker,
+            boolean restartedFromDisk,
+            long heightAtEnd,
+            @Nullable Long finalWhenTrackerWasKilled,
+            @Nullable Long finalAtEnd,
+            int transactionsSubmitted,
+            int transactionsOnEveryPeer,
+            @Nullable Integer transactionsFinal,
+            int distinctTips,
+            int distinctStateRoots,
+            long trackerCallsNeededAfterKill,
+            double residentMiBPerPeer,
+            String verdict) {}
+
+    public Figures figures() {
+        return new Figures(
+                peers,
+                hadTracker ? joined : 0,
+                hadTracker ? Long.valueOf(heightBefore) : null,
+                joinedWithoutTracker,
+                restartedFromDisk,
+                heightAtEnd,
+                finality.isOn() && hadTracker ? Long.valueOf(finality.heightBefore()) : null,
+                finality.isOn() ? Long.valueOf(finality.heightAtEnd()) : null,
+                transactionsSubmitted,
+                transactionsOnEveryPeer,
+                finality.isOn() ? Integer.valueOf(finality.transactions()) : null,
+                distinctTips,
+                distinctStateRoots,
+                trackerCallsNeededAfterKill,
+                residentMiBPerPeer,
+                verdict());
     }
 }

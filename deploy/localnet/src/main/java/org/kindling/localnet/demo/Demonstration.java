@@ -1,28 +1,30 @@
 package org.kindling.localnet.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import org.kindling.localnet.process.PeerWaves;
-import org.kindling.localnet.process.RunningPeer;
-import org.kindling.localnet.show.NetworkPage;
-import org.kindling.peer.boundary.Limits;
-import org.kindling.protocol.MalformedException;
-import org.kindling.protocol.crypto.KeyPair;
+import java.util.stream.Stream;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.localnet.LocalTracker;
+import org.kindling.localnet.load.PaymentLoad;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
-import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
  * Runs the demonstration and returns its result. All figures come from the APIs of the peers.
@@ -33,7 +35,11 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * the same tip.
  */
 public final class Demonstration {
-    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
+    /** Funded accounts, which pay each other. */
+    public static final int ACCOUNTS = 8;
+
+    private static final int PAYMENTS_PER_SECOND = 10;
+
     /** Greater than any sum of heights, so that one more joined peer always counts as progress. */
     private static final long HEIGHT_MAX = 1_000_000;
 
@@ -43,144 +49,126 @@ public final class Demonstration {
 
     private static final int POLLS_MAX = 60;
 
-    private final Plan plan;
+    private final LocalNetwork network;
+    private final Duration duration;
     private final DemoOutput demoOutput;
+    private final Stopper stopper;
     private final PeerWait wait;
     private final SplittableRandom random;
+    private final List<Hash> acknowledged = new CopyOnWriteArrayList<>();
 
     /**
-     * Parameters of the demonstration.
-     *
-     * @param validators keys of the first peers, one each; empty with proof of work
-     * @param isPure no tracker is ever started: all peers but the first join from a capsule
-     * @param isKept whether the network makes blocks again after the comparison
+     * @param network in this JVM, with {@link #ACCOUNTS} accounts, and not started yet
      * @param duration from the time all peers have joined until transactions are no longer submitted
+     * @param stopper aborts the demonstration
      */
-    public record Plan(
-            NetworkSpec spec,
-            List<KeyPair> accounts,
-            List<KeyPair> validators,
-            int peers,
-            Duration duration,
-            long seed,
-            boolean isPure,
-            boolean isKept,
-            Limits limits,
-            Path folder) {
-        boolean hasValidators() {
-            return !validators.isEmpty();
-        }
-    }
-
-    public Demonstration(Plan plan, DemoOutput demoOutput) {
-        this.plan = plan;
+    public Demonstration(LocalNetwork network, Duration duration, long seed, DemoOutput demoOutput, Stopper stopper) {
+        this.network = network;
+        this.duration = duration;
         this.demoOutput = demoOutput;
-        this.random = new SplittableRandom(plan.seed());
-        this.wait = new PeerWait(plan.peers(), plan.spec().blockIntervalMillis());
+        this.stopper = stopper;
+        this.random = new SplittableRandom(seed);
+        this.wait = new PeerWait(network.founders(), network.spec().blockIntervalMillis(), stopper);
     }
 
-    /**
-     * Runs the demonstration, passes on its result and always stops the network.
-     *
-     * @param kept receives the address of the page if the network is kept, and returns when it shall stop
-     */
-    public DemoResult run(Consumer<DemoResult> listener, Consumer<String> kept) {
-        try (DemoNetwork network = new DemoNetwork(plan)) {
-            DemoResult demoResult = runPhases(network);
-            listener.accept(demoResult);
-            if (plan.isKept()) {
-                PeerQueries.instruct(network.running(), "mine");
-                try (NetworkPage page = network.openPage()) {
-                    kept.accept(page.url());
-                }
-            }
-            return demoResult;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Starts the network and runs the demonstration. Afterwards the peers run, but make no blocks. */
+    public DemoResult run() {
+        startFounders();
+        int joined = countJoined(network.running(), this::hasJoined, "joining");
+        demoOutput.event(joined + " of " + network.founders() + " peers have joined");
+        try (PaymentLoad load = new PaymentLoad(network, ACCOUNTS, Optional.of(random.split()), this::note)) {
+            SplittableRandom choice = random.split();
+            load.start(new PaymentLoad.Pace(1, PAYMENTS_PER_SECOND, connection -> randomPeer(choice)), 1);
+            return runUnderLoad(load, joined);
         }
     }
 
-    /** Aborts the demonstration; called from another thread. */
-    public void abort() {
-        wait.stop();
+    /** Lets the peers make blocks again after {@link #run}. */
+    public void resumeBlocks() {
+        PeerQueries.setMakingBlocks(network.running(), true);
     }
 
-    private DemoResult runPhases(DemoNetwork network) throws IOException {
-        Optional<String> tracker = plan.isPure() ? Optional.empty() : Optional.of(network.startTracker());
-        demoOutput.event(tracker.map(url -> "tracker at " + url)
+    private void note(PaymentLoad.Attempt attempt) {
+        if (attempt.answer().isAccepted()) {
+            acknowledged.add(attempt.payment().id());
+        }
+    }
+
+    private LocalPeer randomPeer(SplittableRandom choice) {
+        List<LocalPeer> running = network.running();
+        return running.get(choice.nextInt(running.size()));
+    }
+
+    private boolean hasValidators() {
+        return network.spec().voting().isOn();
+    }
+
+    private DemoResult runUnderLoad(PaymentLoad load, int joined) {
+        long third = duration.toMillis() / 3;
+        awaitFirstFinalPayment();
+        showProgress(third);
+        long killedAt = killTracker();
+        long finalBefore = wait.awaitAnswer(this::finalHeight);
+        Map<Integer, Long> callsBefore = neededTrackerCalls();
+        showProgress(third);
+        reportFinalBlocks(wait.awaitAnswer(this::finalHeight) - finalBefore);
+        int newcomers = inviteNewcomers();
+        boolean isBack = killAndRestart(callsBefore);
+        showProgress(third);
+        load.stop();
+        demoOutput.event(
+                "stopped submitting after " + acknowledged.size() + " transactions; waiting for the peers to agree");
+        settle();
+        LedgerComparison ledgers = LedgerComparison.of(network.running());
+        long finalAtEnd = wait.awaitAnswer(this::finalHeight);
+        return new DemoResult(
+                network.founders(),
+                network.tracker().isPresent(),
+                joined,
+                killedAt,
+                newcomers,
+                isBack,
+                ledgers.height(),
+                acknowledged.size(),
+                acknowledged.size() - ledgers.missing(acknowledged).size(),
+                ledgers.tips().size(),
+                ledgers.stateRoots().size(),
+                neededSince(callsBefore, neededTrackerCalls()),
+                new DemoResult.Finality(
+                        hasValidators(), finalBefore, finalAtEnd, ledgers.below(finalAtEnd, acknowledged)),
+                ProcessMemory.miBPerPeer(network.running().size()));
+    }
+
+    private void startFounders() {
+        network.tracker().ifPresent(LocalTracker::start);
+        demoOutput.event(network.tracker()
+                .map(tracker -> "tracker at " + tracker.url())
                 .orElse("no tracker: all peers after the first join from a capsule"));
-        startFounders(network, tracker);
-        int joined = waitForLinks(network, network.running());
-        demoOutput.event(joined + " of " + plan.peers() + " peers have joined");
-        DemoPayments demoPayments = new DemoPayments(plan.spec(), plan.accounts(), network::clients, random.split());
-        Thread submitter = new Thread(demoPayments, "payments");
-        submitter.start();
-        try {
-            return runUnderLoad(network, demoPayments, submitter, joined);
-        } finally {
-            demoPayments.stop();
-        }
+        network.watch(peer -> {
+            if (network.peers().size() < network.founders()) {
+                demoOutput.plain(String.format(
+                        Locale.ROOT,
+                        "          peer %-3d %s  listens at %-21s API %s",
+                        peer.number() + 1,
+                        name(peer),
+                        peer.inJvm().orElseThrow().endpoint(),
+                        peer.apiUrl()));
+            }
+        });
+        network.start(demoOutput::progress, stopper);
+        wait.pause();
     }
 
-    private DemoResult runUnderLoad(DemoNetwork network, DemoPayments demoPayments, Thread submitter, int joined)
-            throws IOException {
-        long third = plan.duration().toMillis() / 3;
-        awaitFirstFinalPayment(network, demoPayments);
-        showProgress(network, demoPayments, third);
-        long killedAt = killTracker(network);
-        long finalBefore = wait.awaitAnswer(() -> finalHeight(network));
-        Map<String, Long> callsBefore = neededTrackerCalls(network);
-        showProgress(network, demoPayments, third);
-        reportFinalBlocks(wait.awaitAnswer(() -> finalHeight(network)) - finalBefore);
-        int newcomers = inviteNewcomers(network);
-        boolean isBack = killAndRestart(network, callsBefore);
-        showProgress(network, demoPayments, third);
-        demoPayments.stop();
-        join(submitter);
-        demoOutput.event("stopped submitting after "
-                + demoPayments.acknowledged().size() + " transactions; waiting for the peers to agree");
-        settle(network);
-        return compare(network, demoPayments, joined, killedAt, finalBefore, newcomers, isBack, callsBefore);
-    }
-
-    private void startFounders(DemoNetwork network, Optional<String> tracker) {
-        PeerWaves<RunningPeer> waves = new PeerWaves<>(
-                plan.peers(),
-                peer -> PeerQueries.tryNow(
-                                () -> PeerQueries.status(peer).path("links").asInt() > 0)
-                        .orElse(false),
-                demoOutput::progress,
-                () -> {
-                    wait.pause();
-                    return false;
-                });
-        for (int number = 1; number <= plan.peers(); number++) {
-            boolean isInvited = plan.isPure() && number > 1;
-            RunningPeer peer = isInvited
-                    ? network.startInvited(number, capsuleOf(network.running().get(random.nextInt(number - 1))))
-                    : network.startFounder(number, tracker);
-            demoOutput.plain(String.format(
-                    Locale.ROOT,
-                    "          peer %-3d %s  listens at %-21s API %s",
-                    number,
-                    peer.node().node().shortHex(),
-                    peer.endpoint(),
-                    peer.apiUrl()));
-            waves.started(peer);
-        }
-    }
-
-    private int waitForLinks(DemoNetwork network, List<RunningPeer> peers) {
-        return countJoined(network, peers, this::hasJoined, "joining");
+    private static String name(LocalPeer peer) {
+        return peer.node().orElseThrow().shortHex();
     }
 
     /**
      * Number of peers that had joined at least once while this waited; a peer that falls a block behind later still
      * counts.
      */
-    private int countJoined(
-            DemoNetwork network, List<RunningPeer> peers, Predicate<RunningPeer> hasJoined, String what) {
-        List<RunningPeer> missing = new ArrayList<>(peers);
+    private int countJoined(List<LocalPeer> peers, Predicate<LocalPeer> hasJoined, String what) {
+        List<LocalPeer> missing = new ArrayList<>(peers);
         wait.whileProgressing(
                 () -> {
                     missing.removeIf(peer ->
@@ -188,39 +176,36 @@ public final class Demonstration {
                     return missing.isEmpty();
                 },
                 () -> (peers.size() - missing.size()) * HEIGHT_MAX + PeerQueries.heights(missing),
-                () -> progress(
-                        network, what + ", " + (peers.size() - missing.size()) + " of " + peers.size() + " joined"));
+                () -> progress(what + ", " + (peers.size() - missing.size()) + " of " + peers.size() + " joined"));
         return peers.size() - missing.size();
     }
 
-    private boolean hasJoined(RunningPeer peer) {
-        JsonNode status = PeerQueries.status(peer);
-        return status.path("links").asInt() >= Math.min(2, plan.peers() - 1)
-                && status.path("sync").path("caughtUp").asBoolean();
+    private boolean hasJoined(LocalPeer peer) {
+        StatusAnswer status = PeerQueries.status(peer);
+        return status.links() >= Math.min(2, network.founders() - 1)
+                && status.sync().caughtUp();
     }
 
-    private long killTracker(DemoNetwork network) {
-        long height = height(network);
-        if (!plan.isPure()) {
-            network.killTracker();
+    private long killTracker() {
+        long height = height();
+        network.tracker().ifPresent(tracker -> {
+            tracker.kill();
             demoOutput.event("the tracker is killed at height " + height + "; the network continues without one");
-        }
+        });
         return height;
     }
 
-    private int inviteNewcomers(DemoNetwork network) {
-        List<RunningPeer> running = network.running();
-        RunningPeer host = running.get(random.nextInt(running.size()));
-        Capsule capsule = capsuleWithoutTrackers(capsuleOf(host));
-        demoOutput.event("peer " + host.node().node().shortHex() + " creates a capsule: "
-                + capsule.text().substring(0, 32) + "…");
-        List<RunningPeer> newcomers = new ArrayList<>();
-        for (int i = 1; i <= DemoResult.NEWCOMERS; i++) {
-            newcomers.add(network.startInvited(plan.peers() + i, capsule));
-        }
-        long atLeast = height(network);
+    private int inviteNewcomers() {
+        LocalPeer host = randomPeer(random);
+        Capsule capsule = capsuleWithoutTrackers(wait.awaitAnswer(
+                () -> host.invitation().orElseThrow(() -> new UncheckedIOException(new IOException("no answer")))));
+        demoOutput.event(
+                "peer " + name(host) + " creates a capsule: " + capsule.text().substring(0, 32) + "…");
+        List<LocalPeer> newcomers = Stream.generate(() -> network.add(capsule))
+                .limit(DemoResult.NEWCOMERS)
+                .toList();
+        long atLeast = height();
         int in = countJoined(
-                network,
                 newcomers,
                 peer -> hasJoined(peer) && PeerQueries.height(peer) >= atLeast,
                 "new peers are synchronising");
@@ -228,48 +213,41 @@ public final class Demonstration {
         return in;
     }
 
-    private boolean killAndRestart(DemoNetwork network, Map<String, Long> callsBefore) {
-        List<RunningPeer> running = network.running();
-        RunningPeer killed = running.get(random.nextInt(plan.peers()));
-        JsonNode lastHead = wait.awaitAnswer(() -> PeerQueries.status(killed)).path("head");
-        String head = lastHead.path("id").asText();
-        long height = lastHead.path("height").asLong();
-        network.kill(killed);
-        callsBefore.remove(killed.apiUrl()); // its counter restarts at 0
-        demoOutput.event("killed peer " + killed.node().node().shortHex() + " at height " + height);
-        RunningPeer back = network.restart(killed.folder());
-        boolean isFromDisk = wait.awaitAnswer(() -> PeerQueries.height(back)) > 0 || height == 0;
+    private boolean killAndRestart(Map<Integer, Long> callsBefore) {
+        LocalPeer killed = network.peer(random.nextInt(network.founders()));
+        HeadAnswer head = wait.awaitAnswer(() -> PeerQueries.status(killed)).head();
+        killed.kill();
+        callsBefore.remove(killed.number()); // its counter restarts at 0
+        demoOutput.event("killed peer " + name(killed) + " at height " + head.height());
+        killed.restartWithoutTracker();
+        boolean isFromDisk = wait.awaitAnswer(() -> PeerQueries.height(killed)) > 0 || head.height() == 0;
         int in = countJoined(
-                network,
-                List.of(back),
+                List.of(killed),
                 peer -> hasJoined(peer)
-                        && PeerQueries.find(peer, "/v1/blocks/" + head).isPresent(),
+                        && peer.read(PeerRoutes.BLOCK.at(head.id().hex())).isPresent(),
                 "the killed peer is synchronising");
         boolean isBack = isFromDisk && in == 1;
-        demoOutput.event(
-                "peer " + back.node().node().shortHex() + (isBack ? " is back from its own disk" : " has not resumed"));
+        demoOutput.event("peer " + name(killed) + (isBack ? " is back from its own disk" : " has not resumed"));
         return isBack;
     }
 
-    private void awaitFirstFinalPayment(DemoNetwork network, DemoPayments demoPayments) {
-        if (!plan.hasValidators()) {
+    private void awaitFirstFinalPayment() {
+        if (!hasValidators()) {
             return;
         }
-        wait.until(() -> !demoPayments.acknowledged().isEmpty(), () -> {});
+        wait.until(() -> !acknowledged.isEmpty(), () -> {});
         long since = System.nanoTime();
         wait.whileProgressing(
-                () -> demoPayments.acknowledged().stream()
-                        .limit(1)
-                        .anyMatch(id -> PeerQueries.isFinalOn(id, network.running())),
+                () -> acknowledged.stream().limit(1).anyMatch(id -> PeerQueries.isFinalOn(id, network.running())),
                 () -> PeerQueries.finalHeights(network.running()),
-                () -> progress(network, "waiting for the first payment to be final"));
+                () -> progress("waiting for the first payment to be final"));
         long millis = Duration.ofNanos(System.nanoTime() - since).toMillis();
         demoOutput.event(
                 String.format(Locale.ROOT, "the first payment is final on every peer after %.1f s", millis / 1000.0));
     }
 
     private void reportFinalBlocks(long blocks) {
-        if (plan.hasValidators()) {
+        if (hasValidators()) {
             demoOutput.event(blocks + " blocks became final without a tracker");
         }
     }
@@ -278,21 +256,21 @@ public final class Demonstration {
      * Makes blocks until no transaction waits and all blocks are final, then stops making blocks and waits for one
      * common tip.
      */
-    private void settle(DemoNetwork network) {
+    private void settle() {
         int rounds = 0;
         do {
-            PeerQueries.instruct(network.running(), "mine");
+            resumeBlocks();
             wait.whileProgressing(
                     () -> PeerQueries.waiting(network.running()) == 0,
                     () -> PeerQueries.heights(network.running()),
-                    () -> progress(network, "waiting for the last transactions"));
-            long last = height(network);
+                    () -> progress("waiting for the last transactions"));
+            long last = height();
             wait.whileProgressing(
-                    () -> !plan.hasValidators() || finalHeight(network) >= last,
+                    () -> !hasValidators() || finalHeight() >= last,
                     () -> PeerQueries.finalHeights(network.running()),
-                    () -> progress(network, "waiting for them to be final"));
-            PeerQueries.instruct(network.running(), "stop-mining");
-        } while (!hasConverged(network) && ++rounds < ROUNDS_MAX);
+                    () -> progress("waiting for them to be final"));
+            PeerQueries.setMakingBlocks(network.running(), false);
+        } while (!hasConverged() && ++rounds < ROUNDS_MAX);
         demoOutput.event("stopped making blocks; comparing the ledgers of all peers");
     }
 
@@ -300,115 +278,66 @@ public final class Demonstration {
      * Whether all peers have the same tip for some time. Rationale: a block may still be on its way when its producer
      * is stopped.
      */
-    private boolean hasConverged(DemoNetwork network) {
+    private boolean hasConverged() {
         int equalPolls = 0;
         for (int poll = 0; poll < POLLS_MAX && equalPolls < EQUAL_POLLS; poll++) {
-            equalPolls = LedgerComparison.isEqual(network.clients()) ? equalPolls + 1 : 0;
-            progress(network, "waiting for one tip");
+            equalPolls = LedgerComparison.isEqual(network.running()) ? equalPolls + 1 : 0;
+            progress("waiting for one tip");
             wait.pause();
         }
         return equalPolls == EQUAL_POLLS;
     }
 
-    private DemoResult compare(
-            DemoNetwork network,
-            DemoPayments demoPayments,
-            int joined,
-            long killedAt,
-            long finalBefore,
-            int newcomers,
-            boolean isBack,
-            Map<String, Long> callsBefore)
-            throws IOException {
-        LedgerComparison ledgerComparison = LedgerComparison.of(network.clients());
-        List<String> submitted = demoPayments.acknowledged();
-        long finalAtEnd = wait.awaitAnswer(() -> finalHeight(network));
-        return new DemoResult(
-                plan.peers(),
-                !plan.isPure(),
-                joined,
-                killedAt,
-                newcomers,
-                isBack,
-                ledgerComparison.height(),
-                submitted.size(),
-                submitted.size() - ledgerComparison.missing(submitted).size(),
-                ledgerComparison.tips().size(),
-                ledgerComparison.stateRoots().size(),
-                neededSince(callsBefore, neededTrackerCalls(network)),
-                new DemoResult.Finality(
-                        plan.hasValidators(), finalBefore, finalAtEnd, ledgerComparison.below(finalAtEnd, submitted)),
-                ProcessMemory.miBPerPeer(network.running().size()));
-    }
-
-    private void showProgress(DemoNetwork network, DemoPayments demoPayments, long millis) {
+    private void showProgress(long millis) {
         long deadline = System.nanoTime() + Duration.ofMillis(millis).toNanos();
         while (System.nanoTime() < deadline) {
-            progress(network, demoPayments.acknowledged().size() + " submitted");
+            progress(acknowledged.size() + " submitted");
             wait.pause();
         }
     }
 
-    private void progress(DemoNetwork network, String what) {
-        List<RunningPeer> running = network.running();
-        Optional<JsonNode> answer = PeerQueries.tryNow(() -> PeerQueries.status(running.get(0)));
-        answer.ifPresent(status -> demoOutput.progress(
-                "height " + status.path("head").path("height").asLong() + "   peers " + running.size()
-                        + "   links " + status.path("links").asInt() + "   waiting "
-                        + status.path("waiting").asInt() + "   " + what));
+    private void progress(String what) {
+        List<LocalPeer> running = network.running();
+        running.get(0)
+                .status()
+                .ifPresent(
+                        status -> demoOutput.progress("height " + status.head().height() + "   peers " + running.size()
+                                + "   links " + status.links() + "   waiting " + status.waiting() + "   " + what));
     }
 
     /** The lowest final height of all peers. */
-    private static long finalHeight(DemoNetwork network) {
+    private long finalHeight() {
         return network.running().stream()
                 .mapToLong(PeerQueries::finalHeight)
                 .min()
                 .orElse(0);
     }
 
-    private long height(DemoNetwork network) {
+    private long height() {
         return wait.awaitAnswer(() ->
                 network.running().stream().mapToLong(PeerQueries::height).max().orElse(0));
     }
 
-    /** Requests to a tracker that were needed, by the API address of each peer. */
-    private Map<String, Long> neededTrackerCalls(DemoNetwork network) {
-        Map<String, Long> calls = new LinkedHashMap<>();
-        for (RunningPeer peer : network.running()) {
-            JsonNode discovery =
-                    wait.awaitAnswer(() -> PeerQueries.status(peer)).path("discovery");
-            calls.put(peer.apiUrl(), discovery.path("trackerCallsNeeded").asLong());
+    /** Requests to a tracker that were needed, by the number of each peer. */
+    private Map<Integer, Long> neededTrackerCalls() {
+        Map<Integer, Long> calls = new HashMap<>();
+        for (LocalPeer peer : network.running()) {
+            calls.put(
+                    peer.number(),
+                    wait.awaitAnswer(() -> PeerQueries.status(peer)).discovery().trackerCallsNeeded());
         }
         return calls;
     }
 
-    private static long neededSince(Map<String, Long> before, Map<String, Long> after) {
+    private static long neededSince(Map<Integer, Long> before, Map<Integer, Long> after) {
         return after.entrySet().stream()
                 .mapToLong(entry -> entry.getValue() - before.getOrDefault(entry.getKey(), 0L))
                 .sum();
     }
 
-    private Capsule capsuleOf(RunningPeer peer) {
-        try {
-            return Capsule.parse(wait.awaitAnswer(() -> PeerQueries.read(peer, "/v1/capsule"))
-                    .path("capsule")
-                    .asText());
-        } catch (MalformedException e) {
-            throw new IllegalStateException("a peer created an invalid capsule", e);
-        }
-    }
-
     /** Removes the trackers, so that a new peer cannot try the killed one. */
     private static Capsule capsuleWithoutTrackers(Capsule capsule) {
         return new Capsule(capsule.network(), List.of(), capsule.doors(), capsule.vouched());
-    }
-
-    private static void join(Thread thread) {
-        try {
-            thread.join(JOIN_TIMEOUT.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Memory that this process occupies. */

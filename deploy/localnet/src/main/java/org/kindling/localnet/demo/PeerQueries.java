@@ -1,13 +1,16 @@
 package org.kindling.localnet.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.kindling.localnet.process.RunningPeer;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.Confirmation;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.protocol.crypto.Hash;
 
 /** Queries to the APIs of the peers. A peer that is too busy to answer causes an {@link UncheckedIOException}. */
 final class PeerQueries {
@@ -25,49 +28,38 @@ final class PeerQueries {
         }
     }
 
-    static JsonNode status(RunningPeer peer) {
-        return read(peer, "/v1/status");
+    static StatusAnswer status(LocalPeer peer) {
+        return ask(peer, PeerRoutes.STATUS.at());
     }
 
-    static JsonNode read(RunningPeer peer, String path) {
-        return find(peer, path).orElseThrow(() -> new UncheckedIOException(new IOException("not found: " + path)));
-    }
-
-    /** Empty if the peer answers 404. */
-    static Optional<JsonNode> find(RunningPeer peer, String path) {
+    static <A> A ask(LocalPeer peer, ApiRoute.Target<Void, A> target) {
         try {
-            return peer.client().find(path);
+            return peer.api().call(target);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static void instruct(List<RunningPeer> peers, String name) {
-        for (RunningPeer peer : peers) {
-            try {
-                peer.client().instruct(name, Map.of());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+    static void setMakingBlocks(List<LocalPeer> peers, boolean isOn) {
+        peers.forEach(peer -> ask(peer, (isOn ? PeerRoutes.START_MINING : PeerRoutes.STOP_MINING).at()));
     }
 
-    static long height(RunningPeer peer) {
-        return status(peer).path("head").path("height").asLong();
+    static long height(LocalPeer peer) {
+        return status(peer).head().height();
     }
 
     /** Height of the last block that is final for this peer. */
-    static long finalHeight(RunningPeer peer) {
-        return status(peer).path("finality").path("final").path("height").asLong();
+    static long finalHeight(LocalPeer peer) {
+        return status(peer).finality().finalised().height();
     }
 
     /** Sum of the heights of a sample of peers; grows while the network makes progress. */
-    static long heights(List<RunningPeer> peers) {
+    static long heights(List<LocalPeer> peers) {
         return peers.stream().limit(SAMPLE_SIZE).mapToLong(PeerQueries::height).sum();
     }
 
     /** Sum of the final heights of a sample of peers. */
-    static long finalHeights(List<RunningPeer> peers) {
+    static long finalHeights(List<LocalPeer> peers) {
         return peers.stream()
                 .limit(SAMPLE_SIZE)
                 .mapToLong(PeerQueries::finalHeight)
@@ -75,16 +67,14 @@ final class PeerQueries {
     }
 
     /** Number of transactions waiting for a block, summed over all peers. */
-    static int waiting(List<RunningPeer> peers) {
-        return peers.stream()
-                .mapToInt(peer -> status(peer).path("waiting").asInt())
-                .sum();
+    static int waiting(List<LocalPeer> peers) {
+        return peers.stream().mapToInt(peer -> status(peer).waiting()).sum();
     }
 
-    static boolean isFinalOn(String transaction, List<RunningPeer> peers) {
+    static boolean isFinalOn(Hash transaction, List<LocalPeer> peers) {
         return peers.stream()
-                .allMatch(peer -> find(peer, "/v1/txs/" + transaction)
-                        .filter(found -> found.path("status").asText().equals("final"))
+                .allMatch(peer -> peer.read(PeerRoutes.TRANSACTION.at(transaction.hex()))
+                        .filter(found -> found.status() == Confirmation.FINAL)
                         .isPresent());
     }
 }

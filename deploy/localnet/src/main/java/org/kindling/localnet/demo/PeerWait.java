@@ -22,17 +22,16 @@ final class PeerWait {
 
     private final int peers;
     private final long blockMillis;
-    private final Stopper stopper = new Stopper();
+    private final Stopper stopper;
 
-    /** @param blockMillis interval between blocks */
-    PeerWait(int peers, long blockMillis) {
+    /**
+     * @param blockMillis interval between blocks
+     * @param stopper ends every wait
+     */
+    PeerWait(int peers, long blockMillis, Stopper stopper) {
+        this.stopper = stopper;
         this.peers = peers;
         this.blockMillis = blockMillis;
-    }
-
-    /** Ends every wait; called from another thread. */
-    void stop() {
-        stopper.stop();
     }
 
     /** Returns when the condition holds, or after the longer of two minutes and 32 blocks. */

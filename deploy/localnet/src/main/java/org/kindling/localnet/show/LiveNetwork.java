@@ -1,38 +1,41 @@
 package org.kindling.localnet.show;
 
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import org.kindling.localnet.compare.Submission;
+import java.util.stream.Stream;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.localnet.LocalTracker;
+import org.kindling.localnet.load.Acceptance;
+import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.RunningPeer;
-import org.kindling.localnet.process.RunningPeer.ApiAddress;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerFact;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.lab.compare.ChainWatch;
+import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.DoubleSpends;
+import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FinalityGaps;
-import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.protocol.Slug;
+import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * One of the networks that are compared: its members, and the server or tracker, if there is one.
+ * A {@link LocalNetwork} as the page shows it: its members, their payments, and what their peers report.
  *
  * <p>Changes are made by one thread; the state can be read by any.
  */
@@ -40,7 +43,18 @@ abstract class LiveNetwork implements AutoCloseable {
     /** The server and the tracker in {@link Transfers}; members are counted from 0. */
     static final int CENTRE = -1;
 
-    private final NetworkPlan plan;
+    /** In each network, killed ones included. */
+    static final int MEMBERS_MAX = 100;
+
+    /** One for each member, and the last one for double spends. */
+    static final int ACCOUNTS = MEMBERS_MAX + 1;
+
+    private static final int PROMPT_BLOCKS = 5;
+
+    private final Design design;
+    private final LocalNetwork network;
+    private final DoubleSupplier clock;
+    private final int promptSeconds;
     private final Map<Integer, Member> members = new ConcurrentSkipListMap<>();
     private final ChainWatch chain = new ChainWatch();
     private final Payments payments;
@@ -48,24 +62,40 @@ abstract class LiveNetwork implements AutoCloseable {
     private final FinalityGaps gaps = new FinalityGaps();
     private final Set<Integer> suspecting = new ConcurrentSkipListSet<>();
     private final Transfers transfers = new Transfers();
-    private volatile boolean isRunningBefore;
-    private volatile DoubleSupplier clock = () -> 0;
+
+    /** Empty in a network of another command, whose payments are those that others submit to its peers. */
+    private final Optional<PaymentLoad> load;
+
     private volatile Set<Integer> cutOff = Set.of();
+
     /** The last second in which a peer answered slowly or refused a payment as busy. */
     private volatile double overloadedAt = Double.NEGATIVE_INFINITY;
 
-    LiveNetwork(NetworkPlan plan) {
-        this.plan = plan;
-        this.payments = new Payments(plan.promptSeconds());
-        this.doubleSpends = new DoubleSpends(plan.spec(), plan.doubleSpender());
+    /**
+     * @param isOwn whether the page starts and closes the network, and lets its members pay
+     * @param clock the present time of the page in seconds; 0 until all networks run
+     */
+    LiveNetwork(Design design, LocalNetwork network, boolean isOwn, DoubleSupplier clock) {
+        this.design = design;
+        this.network = network;
+        this.clock = clock;
+        // A payment usually takes two to three blocks to become final.
+        this.promptSeconds = (int)
+                Math.max(PROMPT_BLOCKS, Math.ceil(PROMPT_BLOCKS * network.spec().blockIntervalMillis() / 1_000.0));
+        this.payments = new Payments(promptSeconds);
+        this.doubleSpends =
+                new DoubleSpends(network.spec(), network.wallet(ACCOUNTS - 1).key());
+        this.load = isOwn
+                ? Optional.of(new PaymentLoad(network, MEMBERS_MAX, Optional.of(new SplittableRandom()), new Counter()))
+                : Optional.empty();
     }
 
-    static LiveNetwork of(NetworkPlan plan) {
-        return plan.architecture() == Architecture.SERVER ? new ServerNetwork(plan) : new PeerNetwork(plan);
+    final Design design() {
+        return design;
     }
 
-    final NetworkPlan plan() {
-        return plan;
+    final LocalNetwork network() {
+        return network;
     }
 
     final ChainWatch chain() {
@@ -76,8 +106,8 @@ abstract class LiveNetwork implements AutoCloseable {
         return payments;
     }
 
-    final DoubleSpends doubleSpends() {
-        return doubleSpends;
+    final Transfers transfers() {
+        return transfers;
     }
 
     /** The members on the far side of the split; none if there is no split. */
@@ -85,23 +115,13 @@ abstract class LiveNetwork implements AutoCloseable {
         return cutOff;
     }
 
-    /** @param seconds the present time of the page; 0 until all networks run */
-    final void follow(DoubleSupplier seconds) {
-        clock = seconds;
-    }
-
-    final Transfers transfers() {
-        return transfers;
-    }
-
     final Collection<Member> members() {
         return members.values();
     }
 
-    final Member add(int number) {
-        Member member = new Member(number, plan.account(number));
-        members.put(number, member);
-        return member;
+    /** Adds the member if it is new. */
+    final Member member(int number) {
+        return members.computeIfAbsent(number, Member::new);
     }
 
     // ------------------------------------------------------------------ changes
@@ -109,47 +129,98 @@ abstract class LiveNetwork implements AutoCloseable {
     /**
      * Starts the network with its first members.
      *
-     * @param progress receives what has been started
      * @param stopper ends the start early
      */
-    abstract void start(Consumer<String> progress, Stopper stopper);
+    abstract void start(int founders, Consumer<String> progress, Stopper stopper);
 
-    /** Starts members who know only the address of the server or tracker, if there is one. */
-    abstract void addNewcomers(List<Integer> numbers);
-
-    /** Starts members with an invitation from a connected one. */
-    abstract void invite(List<Integer> numbers);
+    /** Starts members who have an invitation, or know only the address of the server or tracker, if there is one. */
+    abstract void add(List<Integer> numbers, boolean areInvited);
 
     /** Kills the server or tracker. */
     abstract void killServer();
 
-    abstract void killMembers(Set<Integer> numbers);
+    /** Kills the peers that these members run. */
+    abstract void killPeersOf(List<Integer> numbers);
 
     /** Separates these members from all others. */
-    final void split(Set<Integer> side) {
+    void split(List<Integer> side) {
         cutOff = Set.copyOf(side);
-        updateLinks();
     }
 
-    /** Makes the links agree with {@link #cutOff}. */
-    abstract void updateLinks();
-
-    /** Makes the tracker lie, if there is one, and starts members in the way that is usual in this network. */
-    abstract void lieTo(List<Integer> newcomers);
-
-    /** Restarts all that was killed, and makes the tracker honest. */
-    abstract void restore();
-
-    /** Submits a payment for this member and waits for the answer. */
-    final Submission submit(ApiClient api, Member member, Transaction payment) {
-        Submission answer = Submission.of(api, payment);
-        if (answer == Submission.BUSY) {
-            overloadedAt = clock.getAsDouble();
-        } else if (answer == Submission.ACCEPTED && plan.architecture() == Architecture.SERVER) {
-            transfers.add(Transfers.Kind.PAYMENT, member.number(), CENTRE);
+    /** @param chosen the members that the action adds, kills or cuts off */
+    final void perform(FailurePlan.Kind action, List<Integer> chosen) {
+        switch (action) {
+            case NEWCOMERS -> add(chosen, false);
+            case INVITED -> add(chosen, true);
+            case KILL_SERVERS -> killServer();
+            case KILL_MEMBERS -> {
+                chosen.forEach(number -> member(number).setAlive(false));
+                killPeersOf(chosen);
+            }
+            case SPLIT -> split(chosen);
+            case DOUBLE_SPEND -> spendTwice();
+            case LYING_TRACKER -> {
+                // New members come in the way that is usual in this network.
+                network.tracker().ifPresent(LocalTracker::lie);
+                add(chosen, design == Design.PURE);
+            }
+            case RESTORE -> {
+                network.restore();
+                members().forEach(member -> member.setAlive(true));
+                cutOff = Set.of();
+            }
         }
-        return answer;
     }
+
+    // ------------------------------------------------------------------ payments
+
+    /** Lets one member pay that runs and has joined before. */
+    final void payOnce() {
+        load.ifPresent(own -> own.payOnce(payers().toList(), this::peerOf));
+    }
+
+    private Stream<Integer> payers() {
+        return members().stream()
+                .filter(member -> member.isAlive() && member.hasJoined())
+                .map(Member::number);
+    }
+
+    /** Pays the same money to a member on each side of the split; each hands its payment to the ledger that it uses. */
+    private void spendTwice() {
+        List<Optional<LocalPeer>> peers = Stream.of(false, true)
+                .flatMap(isCutOff -> payers().filter(number -> cutOff.contains(number) == isCutOff)
+                        .limit(1))
+                .map(this::peerOf)
+                .toList();
+        load.ifPresent(own -> own.spendTwice(
+                doubleSpends, network.wallet(0).key(), network.wallet(1).key(), peers));
+    }
+
+    private final class Counter implements PaymentLoad.Listener {
+        @Override
+        public void sending(Transaction payment) {
+            payments.submitted(payment.id(), clock.getAsDouble());
+        }
+
+        @Override
+        public void answered(PaymentLoad.Attempt attempt) {
+            if (!attempt.answer().isAccepted()) {
+                payments.failed(attempt.payment().id());
+            } else if (design == Design.CLIENT_SERVER) {
+                transfers.add(Transfers.Kind.PAYMENT, attempt.account(), CENTRE);
+            }
+            if (attempt.answer().kind() == Acceptance.Kind.BUSY) {
+                overloadedAt = clock.getAsDouble();
+            }
+        }
+
+        @Override
+        public void unreachable() {
+            payments.failed(clock.getAsDouble());
+        }
+    }
+
+    // ------------------------------------------------------------------ state
 
     /** Asks a peer. It is overloaded if the question or its events wait for a quarter of the time between blocks. */
     final <T> Future<T> ask(RunningPeer peer, Function<PeerView, T> question) {
@@ -158,28 +229,23 @@ abstract class LiveNetwork implements AutoCloseable {
             double now = clock.getAsDouble();
             double waitMillis = Math.max(
                     1_000 * (now - asked), (double) peer.node().vitals().eventWaitMillis());
-            if (waitMillis >= plan.spec().blockIntervalMillis() / 4.0) {
+            if (waitMillis >= network.spec().blockIntervalMillis() / 4.0) {
                 overloadedAt = now;
             }
         });
     }
 
-    /** Starts a peer and reports what it receives. */
-    final RunningPeer startPeer(int number, PeerOptions options) {
-        RunningPeer peer = RunningPeer.start(plan.facilities(), options, ApiAddress.ANY_LOOPBACK_PORT);
-        observe(number, peer);
-        return peer;
-    }
-
-    private void observe(int number, RunningPeer peer) {
-        transfers.know(peer.node().node(), number);
-        peer.node().listen(fact -> {
+    /** Reports what a started peer receives, under this number. */
+    final void observe(int number, LocalPeer peer) {
+        PeerNode node = peer.inJvm().orElseThrow().node();
+        transfers.know(node.node(), number);
+        node.listen(fact -> {
             transfers.heard(number, fact);
             if (fact instanceof VotingFact.Finalised finalised) {
                 gaps.reached(finalised.height().value(), clock.getAsDouble());
             } else if (fact instanceof TrackerFact.Suspected) {
                 suspecting.add(number);
-            } else if (isRunningBefore && fact instanceof Fact.SubmissionSettled settled) {
+            } else if (load.isEmpty() && fact instanceof Fact.SubmissionSettled settled) {
                 payments.submitted(settled.transaction(), clock.getAsDouble());
                 if (!settled.verdict().isAccepted()) {
                     payments.failed(settled.transaction());
@@ -188,81 +254,59 @@ abstract class LiveNetwork implements AutoCloseable {
         });
     }
 
-    /** Takes over a member that runs already. Its payments are those that others submit to its peer. */
-    final Member adopt(int number, RunningPeer peer) {
-        isRunningBefore = true;
-        Member member = add(number);
-        member.started(peer);
-        observe(number, peer);
-        return member;
-    }
-
-    // ------------------------------------------------------------------ state
-
     /** Reads the state of all peers; completes without waiting for them. */
     abstract void read();
 
-    /** The API through which this member pays; empty if it has none. */
-    abstract Optional<ApiClient> api(Member member);
+    /** The peer through which this member pays; empty if it reaches none. */
+    abstract Optional<LocalPeer> peerOf(int member);
 
     /** The tip that the member knows; empty before the first. */
     abstract Optional<ChainWatch.Tip> tip(Member member);
 
-    /** Pairs of linked members. */
-    abstract JsonArray links();
+    abstract List<Frame.Link> links();
 
     /** Whether the server or tracker runs; empty if there is none. */
     abstract Optional<Boolean> hasServer();
 
-    /** Adds what only this kind of network has to its state. */
-    abstract void describe(JsonObject state);
+    /** Empty unless the members run peers. */
+    abstract Optional<Frame.Peers> peers();
 
-    /** A capsule with which a peer elsewhere can join; empty if there is none. */
-    abstract Optional<String> invitation();
-
-    @Override
-    public abstract void close();
-
-    /** The present state, as the page reads it. */
-    final JsonObject state() {
-        List<ChainWatch.Tip> tips = new ArrayList<>();
-        members().forEach(member -> tip(member).ifPresent(tips::add));
-        ChainWatch.Progress progress = chain.update(tips);
+    final Frame.Network state() {
+        Map<Member, ChainWatch.Tip> tips = new LinkedHashMap<>();
+        members().forEach(member -> tip(member).ifPresent(tip -> tips.put(member, tip)));
+        ChainWatch.Progress progress = chain.update(List.copyOf(tips.values()));
         double now = clock.getAsDouble();
         payments.update(progress.included(), progress.newlyFinal(), now);
         doubleSpends.update(progress);
-        Map<Hash, Integer> branches = chain.branches(tips);
-        JsonArray rows = new JsonArray();
-        for (Member member : members()) {
-            JsonArray row = new JsonArray()
-                    .add(member.number())
-                    .add(member.state().code())
-                    .add(member.hasJoined() ? 1 : 0);
-            tip(member)
-                    .ifPresent(tip ->
-                            row.add(branches.get(tip.block())).add(tip.height()).add(tip.finalHeight()));
-            rows.add(row);
-        }
-        JsonObject state = new JsonObject()
-                .put("kind", plan.architecture().slug())
-                .put("members", rows)
-                .put("links", links())
-                .put("cutOff", new JsonArray(cutOff.stream().sorted().toList()))
-                .put("suspecting", suspecting.size())
-                .put("overloaded", now - overloadedAt <= plan.promptSeconds())
-                .put("promptSeconds", plan.promptSeconds())
-                .put(
-                        "doubleSpends",
-                        new JsonArray(doubleSpends.fates().stream()
-                                .map(two ->
-                                        new JsonArray(two.stream().map(Slug::of).toList()))
-                                .toList()));
-        if (plan.spec().voting().isOn()) {
-            state.put("withoutFinality", (int) gaps.presentSeconds(now))
-                    .put("longestWithoutFinality", (int) gaps.longestSeconds(now));
-        }
-        describe(state);
-        hasServer().ifPresent(isRunning -> state.put("server", isRunning));
-        return state;
+        Map<Hash, Integer> branches = chain.branches(List.copyOf(tips.values()));
+        boolean hasFinality = network.spec().voting().isOn();
+        return new Frame.Network(
+                design.shortName(),
+                members().stream()
+                        .map(member -> new Frame.MemberState(
+                                member.number(),
+                                member.state(),
+                                member.hasJoined(),
+                                Optional.ofNullable(tips.get(member)).map(tip -> branches.get(tip.block()))))
+                        .toList(),
+                links(),
+                cutOff.stream().sorted().toList(),
+                suspecting.size(),
+                now - overloadedAt <= promptSeconds,
+                promptSeconds,
+                doubleSpends.fates(),
+                hasFinality ? Optional.of((int) gaps.presentSeconds(now)) : Optional.empty(),
+                hasFinality ? Optional.of((int) gaps.longestSeconds(now)) : Optional.empty(),
+                peers(),
+                hasServer());
+    }
+
+    /** Closes the network only if it is the page's own. */
+    @Override
+    public final void close() {
+        load.ifPresent(own -> {
+            own.close();
+            network.close();
+        });
     }
 }

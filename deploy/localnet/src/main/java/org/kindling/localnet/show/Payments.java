@@ -1,12 +1,14 @@
 package org.kindling.localnet.show;
 
-import io.vertx.core.json.JsonArray;
-import java.util.Iterator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.kindling.api.json.JsonName;
 import org.kindling.protocol.crypto.Hash;
 
 /**
@@ -16,27 +18,51 @@ import org.kindling.protocol.crypto.Hash;
 final class Payments {
     private static final int SECONDS_MAX = 3_600;
 
-    /** In the order of the counts in {@link #changes}. */
-    enum State {
+    private enum State {
         /** Final: it cannot be reverted. */
-        FINAL(0),
-        INCLUDED(1),
+        FINAL,
+        INCLUDED,
         /** Accepted, but in no block. */
-        WAITING(2),
+        WAITING,
         /** No peer or server has accepted it. */
-        FAILED(3);
-
-        private final int column;
-
-        State(int column) {
-            this.column = column;
-        }
+        FAILED
     }
 
-    /** Column of the payments that were final in time. */
-    private static final int PROMPT = 4;
-    /** Column of the longest time until a payment was final, in whole seconds. */
-    private static final int WAIT = 5;
+    /**
+     * The payments that were submitted in one second, by their present state.
+     *
+     * @param prompt those that were final in time
+     * @param longestWait until one was final, in whole seconds
+     */
+    record Second(
+            int second,
+            @JsonName("final") int finalised,
+            int included,
+            int waiting,
+            int failed,
+            int prompt,
+            int longestWait) {}
+
+    private static final class Counts {
+        private final Map<State, Integer> byState = new EnumMap<>(State.class);
+        private int prompt;
+        private int longestWait;
+
+        Second at(int second) {
+            return new Second(
+                    second,
+                    of(State.FINAL),
+                    of(State.INCLUDED),
+                    of(State.WAITING),
+                    of(State.FAILED),
+                    prompt,
+                    longestWait);
+        }
+
+        private int of(State state) {
+            return byState.getOrDefault(state, 0);
+        }
+    }
 
     private record Payment(double submitted, State state) {
         int second() {
@@ -49,7 +75,7 @@ final class Payments {
     /** Payments that are not final. */
     private final Map<Hash, Payment> open = new LinkedHashMap<>();
 
-    private final TreeMap<Integer, int[]> seconds = new TreeMap<>();
+    private final TreeMap<Integer, Counts> seconds = new TreeMap<>();
     private final Set<Integer> changed = new TreeSet<>();
 
     /** @param promptSeconds a payment that is final within this time is final in time */
@@ -98,10 +124,10 @@ final class Payments {
             Payment known = open.remove(payment);
             if (known != null) {
                 count(known.second(), known.state(), -1);
-                int[] counts = count(known.second(), State.FINAL, 1);
+                Counts counts = count(known.second(), State.FINAL, 1);
                 double waited = now - known.submitted();
-                counts[PROMPT] += waited <= promptSeconds ? 1 : 0;
-                counts[WAIT] = Math.max(counts[WAIT], (int) Math.round(waited));
+                counts.prompt += waited <= promptSeconds ? 1 : 0;
+                counts.longestWait = Math.max(counts.longestWait, (int) Math.round(waited));
             }
         }
         for (Map.Entry<Hash, Payment> entry : open.entrySet()) {
@@ -121,40 +147,27 @@ final class Payments {
         open.put(payment, new Payment(known.submitted(), to));
     }
 
-    private int[] count(int second, State state, int difference) {
-        int[] counts = seconds.computeIfAbsent(second, none -> new int[WAIT + 1]);
-        counts[state.column] += difference;
+    private Counts count(int second, State state, int difference) {
+        Counts counts = seconds.computeIfAbsent(second, none -> new Counts());
+        counts.byState.merge(state, difference, Integer::sum);
         changed.add(second);
         return counts;
     }
 
-    /**
-     * The seconds that have changed since the last call, each as
-     * {@code [second, final, included, waiting, failed, final in time, longest wait]}.
-     */
-    synchronized JsonArray changes() {
-        JsonArray rows = new JsonArray();
-        for (Iterator<Integer> each = changed.iterator(); each.hasNext(); each.remove()) {
-            Integer second = each.next();
-            if (seconds.containsKey(second)) {
-                rows.add(row(second, seconds.get(second)));
-            }
-        }
+    /** The seconds that have changed since the last call. */
+    synchronized List<Second> changes() {
+        List<Second> rows = rows(changed);
+        changed.clear();
         return rows;
     }
 
-    /** All seconds, in the form of {@link #changes}. */
-    synchronized JsonArray all() {
-        JsonArray rows = new JsonArray();
-        seconds.forEach((second, counts) -> rows.add(row(second, counts)));
-        return rows;
+    synchronized List<Second> all() {
+        return rows(seconds.keySet());
     }
 
-    private static JsonArray row(int second, int[] counts) {
-        JsonArray row = new JsonArray().add(second);
-        for (int count : counts) {
-            row.add(count);
-        }
-        return row;
+    private List<Second> rows(Set<Integer> wanted) {
+        return wanted.stream()
+                .flatMap(second -> Stream.ofNullable(seconds.get(second)).map(counts -> counts.at(second)))
+                .toList();
     }
 }

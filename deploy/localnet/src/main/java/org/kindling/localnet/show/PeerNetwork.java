@@ -1,14 +1,7 @@
 package org.kindling.localnet.show;
 
-import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,29 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.kindling.localnet.compare.StagedTracker;
-import org.kindling.localnet.process.Await;
-import org.kindling.localnet.process.PeerWaves;
-import org.kindling.localnet.process.RunningPeer;
-import org.kindling.localnet.process.StartFailed;
+import java.util.function.DoubleSupplier;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalPeer;
+import org.kindling.localnet.LocalTracker;
 import org.kindling.localnet.process.Stopper;
-import org.kindling.peer.boundary.Ban;
-import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.compare.ChainWatch;
-import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.protocol.MalformedException;
+import org.kindling.peer.lab.compare.Design;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NodeId;
-import org.kindling.tracker.Tracker;
 
 /** Members who each run a peer, with or without a tracker. */
 final class PeerNetwork extends LiveNetwork {
     /** The number of the first peer that runs elsewhere. */
     private static final int GUESTS_FROM = 10_000;
-
-    private static final long POLL_MILLIS = 100;
 
     /** Finality needs more than this share of the stake; the addition covers rounding. */
     private static final double TWO_THIRDS = 2.0 / 3 + 1e-9;
@@ -56,152 +41,55 @@ final class PeerNetwork extends LiveNetwork {
     /** Linked peers that run elsewhere. */
     private final Map<NodeId, Integer> guests = new ConcurrentHashMap<>();
 
-    private final StagedTracker tracker;
-    /** The nodes that each member has banned for a split; bans outlast a restart. */
-    private final Map<Integer, Set<NodeId>> bans = new HashMap<>();
-
-    PeerNetwork(NetworkPlan plan) {
-        super(plan);
-        this.tracker = new StagedTracker(plan.facilities().vertx());
-    }
-
-    private boolean hasTracker() {
-        return plan().architecture() == Architecture.HYBRID;
-    }
-
-    // ------------------------------------------------------------------ changes
-
-    @Override
-    void start(Consumer<String> progress, Stopper stopper) {
-        startTracker();
-        PeerWaves<Member> waves =
-                new PeerWaves<>(plan().members(), this::isLinked, progress, () -> stopper.pause(POLL_MILLIS));
-        for (int number = 0; number < plan().members() && !stopper.isStopped(); number++) {
-            PeerOptions options = plan().peers().apply(number);
-            boolean isInvited = !hasTracker() && number > 0;
-            waves.started(startMember(
-                    number, isInvited ? options.invitedBy(invitationForMember()) : options.of(plan().spec())));
-        }
-    }
-
-    /**
-     * Takes over a network that runs already.
-     *
-     * @param running its tracker, if it runs
-     * @param port of the tracker, for a restart
-     */
-    void adopt(List<RunningPeer> peers, Optional<Tracker> running, int port) {
-        tracker.adopt(running, port);
-        for (RunningPeer peer : peers) {
-            int number = numbers.size();
-            numbers.put(peer.node().node(), number);
-            adopt(number, peer);
-        }
-    }
-
-    private boolean isLinked(Member member) {
-        read();
-        Report report = reports.get(member.number());
-        return report != null && !report.links().isEmpty();
-    }
-
-    private Member startMember(int number, PeerOptions options) {
-        Member member = add(number);
-        run(member, options);
-        updateLinks();
-        return member;
-    }
-
-    private void run(Member member, PeerOptions options) {
-        RunningPeer peer = startPeer(member.number(), hasTracker() ? options.asking(List.of(tracker.url())) : options);
-        numbers.put(peer.node().node(), member.number());
-        member.started(peer);
-    }
-
-    private void startTracker() {
-        if (hasTracker()) {
-            tracker.start();
-        }
+    PeerNetwork(LocalNetwork network, boolean isOwn, DoubleSupplier clock) {
+        super(network.tracker().isPresent() ? Design.HYBRID : Design.PURE, network, isOwn, clock);
+        network.watch(peer -> {
+            numbers.put(peer.node().orElseThrow(), peer.number());
+            observe(peer.number(), peer);
+            member(peer.number()).setAlive(true);
+        });
     }
 
     @Override
-    void lieTo(List<Integer> newcomers) {
-        if (hasTracker()) {
-            tracker.lie();
-            addNewcomers(newcomers);
-        } else {
-            invite(newcomers);
-        }
+    void start(int founders, Consumer<String> progress, Stopper stopper) {
+        network().start(progress, stopper);
     }
 
     @Override
-    void addNewcomers(List<Integer> newcomers) {
-        newcomers.forEach(
-                number -> startMember(number, plan().peers().apply(number).of(plan().spec())));
-    }
-
-    @Override
-    void invite(List<Integer> newcomers) {
-        Capsule capsule = invitationForMember();
-        newcomers.forEach(
-                number -> startMember(number, plan().peers().apply(number).invitedBy(capsule)));
-    }
-
-    private Capsule invitationForMember() {
-        return capsule().orElseThrow(() -> new StartFailed("no member can invite another: none is running"));
+    void add(List<Integer> newcomers, boolean areInvited) {
+        Optional<Capsule> invitation = areInvited ? Optional.of(network().requireInvitation()) : Optional.empty();
+        newcomers.forEach(number -> invitation.ifPresentOrElse(network()::add, network()::add));
     }
 
     @Override
     void killServer() {
-        tracker.kill();
+        network().tracker().ifPresent(LocalTracker::kill);
     }
 
     @Override
-    void killMembers(Set<Integer> chosen) {
-        members().stream().filter(member -> chosen.contains(member.number())).toList().parallelStream()
-                .forEach(member -> {
-                    reports.remove(member.number());
-                    member.killed().ifPresent(RunningPeer::kill);
+    void killPeersOf(List<Integer> chosen) {
+        network().peers().parallelStream()
+                .filter(peer -> chosen.contains(peer.number()))
+                .forEach(peer -> {
+                    peer.kill();
+                    reports.remove(peer.number());
                 });
     }
 
     @Override
-    void restore() {
-        startTracker();
-        members().stream().filter(member -> !member.isAlive()).toList().parallelStream()
-                .forEach(member -> run(member, plan().peers().apply(member.number())));
+    void split(List<Integer> side) {
+        super.split(side);
+        network().split(cutOff());
     }
-
-    /** Each running peer bans the nodes on the other side of the split, and no others. */
-    @Override
-    void updateLinks() {
-        List<Future<Void>> instructions = new ArrayList<>();
-        for (Member member : members()) {
-            Set<NodeId> banned = bans.computeIfAbsent(member.number(), none -> new HashSet<>());
-            member.peer()
-                    .ifPresent(peer -> numbers.forEach((node, number) -> {
-                        boolean isSeparated = cutOff().contains(number) != cutOff().contains(member.number());
-                        if (isSeparated && banned.add(node)) {
-                            instructions.add(peer.node()
-                                    .instruct(new Instruction.Ban(node.hex(), "split", Ban.LASTS_MILLIS_MAX)));
-                        } else if (!isSeparated && banned.remove(node)) {
-                            instructions.add(peer.node().instruct(new Instruction.Unban(node.hex())));
-                        }
-                    }));
-        }
-        Await.result(Future.join(instructions), "a peer did not follow an instruction");
-    }
-
-    // ------------------------------------------------------------------ state
 
     @Override
     void read() {
-        for (Member member : members()) {
-            member.peer()
-                    .ifPresent(peer -> ask(peer, this::report).onSuccess(report -> {
-                        if (member.peer().filter(peer::equals).isPresent()) {
-                            reports.put(member.number(), report);
-                            member.setConnected(!report.links().isEmpty());
+        for (LocalPeer peer : network().running()) {
+            peer.inJvm()
+                    .ifPresent(running -> ask(running, this::report).onSuccess(report -> {
+                        if (peer.inJvm().filter(running::equals).isPresent()) {
+                            reports.put(peer.number(), report);
+                            member(peer.number()).setConnected(!report.links().isEmpty());
                         }
                     }));
         }
@@ -216,26 +104,19 @@ final class PeerNetwork extends LiveNetwork {
     }
 
     @Override
-    void describe(JsonObject state) {
+    Optional<Frame.Peers> peers() {
         List<Report> group = heaviestGroup();
-        state.put(
-                        "validators",
-                        reports.values().stream()
-                                .mapToInt(Report::validators)
-                                .max()
-                                .orElse(0))
-                .put(
-                        "linkedValidators",
-                        group.stream().filter(report -> report.share() > 0).count())
-                .put("hasQuorum", share(group) > TWO_THIRDS)
-                .put("lying", tracker.isLying())
-                .put(
-                        "misled",
-                        new JsonArray(tracker.misled().stream()
-                                .map(numbers::get)
-                                .filter(Objects::nonNull)
-                                .sorted()
-                                .toList()));
+        Optional<LocalTracker> tracker = network().tracker();
+        return Optional.of(new Frame.Peers(
+                reports.values().stream().mapToInt(Report::validators).max().orElse(0),
+                group.stream().filter(report -> report.share() > 0).count(),
+                share(group) > TWO_THIRDS,
+                tracker.filter(LocalTracker::isLying).isPresent(),
+                tracker.map(LocalTracker::misled).orElse(Set.of()).stream()
+                        .map(numbers::get)
+                        .filter(Objects::nonNull)
+                        .sorted()
+                        .toList()));
     }
 
     private static double share(List<Report> group) {
@@ -262,8 +143,8 @@ final class PeerNetwork extends LiveNetwork {
     }
 
     @Override
-    Optional<ApiClient> api(Member member) {
-        return member.peer().map(RunningPeer::client);
+    Optional<LocalPeer> peerOf(int member) {
+        return Optional.of(network().peer(member));
     }
 
     @Override
@@ -272,12 +153,12 @@ final class PeerNetwork extends LiveNetwork {
     }
 
     @Override
-    JsonArray links() {
-        JsonArray links = new JsonArray();
+    List<Frame.Link> links() {
+        List<Frame.Link> links = new ArrayList<>();
         reports.forEach((number, report) -> report.links().stream()
                 .map(this::number)
                 .filter(other -> number < other)
-                .forEach(other -> links.add(new JsonArray().add(number).add(other))));
+                .forEach(other -> links.add(new Frame.Link(number, other))));
         return links;
     }
 
@@ -288,43 +169,6 @@ final class PeerNetwork extends LiveNetwork {
 
     @Override
     Optional<Boolean> hasServer() {
-        return hasTracker() ? Optional.of(tracker.isRunning()) : Optional.empty();
-    }
-
-    /** Without the tracker, which other machines cannot reach. */
-    @Override
-    Optional<String> invitation() {
-        return capsule()
-                .map(capsule -> new Capsule(capsule.network(), List.of(), capsule.doors(), capsule.vouched()).text());
-    }
-
-    /** An invitation from a random connected member, on the near side of a split; empty if none is running. */
-    private Optional<Capsule> capsule() {
-        List<Member> running =
-                new ArrayList<>(members().stream().filter(Member::isAlive).toList());
-        if (running.stream().anyMatch(member -> member.state() == Member.State.CONNECTED)) {
-            running.removeIf(member -> member.state() != Member.State.CONNECTED);
-        }
-        Collections.shuffle(running);
-        running.sort(Comparator.comparing(member -> cutOff().contains(member.number())));
-        Optional<ApiClient> host =
-                running.stream().flatMap(member -> api(member).stream()).findFirst();
-        if (host.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(
-                    Capsule.parse(host.get().read("/v1/capsule").path("capsule").asText()));
-        } catch (IOException | MalformedException e) {
-            throw new StartFailed("a peer did not create an invitation: " + e.getMessage(), e);
-        }
-    }
-
-    @Override
-    public void close() {
-        killServer();
-        List<RunningPeer> running = new ArrayList<>();
-        members().forEach(member -> member.killed().ifPresent(running::add));
-        RunningPeer.closeAll(running);
+        return network().tracker().map(LocalTracker::isRunning);
     }
 }

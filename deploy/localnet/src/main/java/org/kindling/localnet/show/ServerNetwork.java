@@ -1,107 +1,64 @@
 package org.kindling.localnet.show;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.kindling.localnet.process.RunningPeer;
+import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalPeer;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.compare.ChainWatch;
-import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.peer.lab.compare.Design;
 
-/** A server that alone has the ledger, and members who use its API. */
+/** A server that alone has the ledger, and members who use its API. The server is the only peer of its network. */
 final class ServerNetwork extends LiveNetwork {
-    /** The number of the only peer in {@link NetworkPlan#options}. */
-    private static final int SERVER = 0;
-
-    private @Nullable volatile RunningPeer server;
-    private @Nullable volatile ApiClient api;
     private volatile Optional<ChainWatch.Tip> tip = Optional.empty();
 
-    ServerNetwork(NetworkPlan plan) {
-        super(plan);
+    ServerNetwork(LocalNetwork network, DoubleSupplier clock) {
+        super(Design.CLIENT_SERVER, network, true, clock);
+        network.watch(server -> observe(CENTRE, server));
+    }
+
+    private Optional<LocalPeer> server() {
+        return network().running().stream().findFirst();
     }
 
     @Override
-    void start(Consumer<String> progress, Stopper stopper) {
-        startServer();
-        for (int number = 0; number < plan().members(); number++) {
-            add(number).started();
-        }
+    void start(int founders, Consumer<String> progress, Stopper stopper) {
+        network().start(progress, stopper);
+        IntStream.range(0, founders).forEach(this::member);
         progress.accept("server started");
     }
 
-    private void startServer() {
-        RunningPeer started = startPeer(CENTRE, plan().peers().apply(SERVER).of(plan().spec()));
-        api = started.client();
-        server = started;
-    }
-
+    /** An invitation cannot replace the server. */
     @Override
-    void addNewcomers(List<Integer> numbers) {
-        numbers.forEach(number -> add(number).started());
-    }
-
-    /** Rationale: an invitation cannot replace the server. */
-    @Override
-    void invite(List<Integer> numbers) {
-        addNewcomers(numbers);
+    void add(List<Integer> numbers, boolean areInvited) {
+        numbers.forEach(this::member);
     }
 
     @Override
     void killServer() {
-        RunningPeer running = server;
-        server = null;
-        if (running != null) {
-            running.kill();
-        }
+        server().ifPresent(LocalPeer::kill);
     }
 
     @Override
-    void killMembers(Set<Integer> numbers) {
-        members().stream().filter(member -> numbers.contains(member.number())).forEach(Member::killed);
-    }
-
-    /** Members that are cut off have no {@link #api}. */
-    @Override
-    void updateLinks() {}
-
-    @Override
-    void lieTo(List<Integer> newcomers) {
-        addNewcomers(newcomers);
-    }
-
-    @Override
-    void describe(JsonObject state) {}
-
-    @Override
-    void restore() {
-        if (server == null) {
-            startServer();
-        }
-        members().stream().filter(member -> !member.isAlive()).forEach(Member::started);
-    }
+    void killPeersOf(List<Integer> numbers) {}
 
     @Override
     void read() {
-        RunningPeer running = server;
-        if (running == null) {
-            members().forEach(member -> member.setConnected(false));
-            return;
-        }
-        ask(running, chain()::read).onSuccess(read -> {
-            tip = Optional.of(read);
-            members().forEach(member -> member.setConnected(!cutOff().contains(member.number())));
-        });
+        server().flatMap(LocalPeer::inJvm)
+                .ifPresentOrElse(
+                        running -> ask(running, chain()::read).onSuccess(read -> {
+                            tip = Optional.of(read);
+                            members().forEach(member -> member.setConnected(!cutOff().contains(member.number())));
+                        }),
+                        () -> members().forEach(member -> member.setConnected(false)));
     }
 
-    /** The API of the server also while it is killed, so that each payment really fails; empty for members cut off. */
     @Override
-    Optional<ApiClient> api(Member member) {
-        return cutOff().contains(member.number()) ? Optional.empty() : Optional.ofNullable(api);
+    Optional<LocalPeer> peerOf(int member) {
+        return cutOff().contains(member) ? Optional.empty() : server();
     }
 
     @Override
@@ -110,30 +67,20 @@ final class ServerNetwork extends LiveNetwork {
     }
 
     @Override
-    JsonArray links() {
-        JsonArray links = new JsonArray();
-        members().stream()
+    List<Frame.Link> links() {
+        return members().stream()
                 .filter(member -> member.state() == Member.State.CONNECTED)
-                .forEach(member -> links.add(new JsonArray().add(CENTRE).add(member.number())));
-        return links;
+                .map(member -> new Frame.Link(CENTRE, member.number()))
+                .toList();
     }
 
     @Override
     Optional<Boolean> hasServer() {
-        return Optional.of(server != null);
+        return Optional.of(server().isPresent());
     }
 
     @Override
-    Optional<String> invitation() {
+    Optional<Frame.Peers> peers() {
         return Optional.empty();
-    }
-
-    @Override
-    public void close() {
-        RunningPeer running = server;
-        server = null;
-        if (running != null) {
-            running.close();
-        }
     }
 }

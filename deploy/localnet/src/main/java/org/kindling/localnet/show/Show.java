@@ -1,23 +1,25 @@
 package org.kindling.localnet.show;
 
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.kindling.localnet.process.Daemons;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
+import org.kindling.protocol.identity.Capsule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the comparison: the clock, the actions of viewers, one after the other, and new networks at a restart. */
-public final class Show implements AutoCloseable {
+final class Show implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Show.class);
     /** Also the time between two payments in each network. */
     private static final long TICK_MILLIS = 250;
@@ -27,84 +29,78 @@ public final class Show implements AutoCloseable {
     private static final int TICKS_UNWATCHED = 20;
 
     private final Supplier<ShowRun> runs;
-    private final Consumer<String> frames;
-    private final BooleanSupplier isWatched;
-    private final ExecutorService workers = Executors.newCachedThreadPool(daemons("show-worker"));
-    private final ExecutorService actions = Executors.newSingleThreadExecutor(daemons("show-actions"));
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(daemons("show-clock"));
+    private final ExecutorService workers = Executors.newCachedThreadPool(Daemons.named("show-worker"));
+    private final ExecutorService actions = Executors.newSingleThreadExecutor(Daemons.named("show-actions"));
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("show-clock"));
     private volatile ShowRun run;
-    private final Stopper stopper = new Stopper();
+    private final Stopper stopper;
     private int ticks;
 
     /**
      * @param runs creates networks that are not started
-     * @param frames receives the state as JSON twice a second
-     * @param isWatched whether anybody reads the frames
+     * @param stopper ends a start that has not finished
      */
-    public Show(Function<Executor, ShowRun> runs, Consumer<String> frames, BooleanSupplier isWatched) {
+    Show(Function<Executor, ShowRun> runs, Stopper stopper) {
         this.runs = () -> runs.apply(workers);
-        this.frames = frames;
-        this.isWatched = isWatched;
+        this.stopper = stopper;
         this.run = this.runs.get();
     }
 
-    private static ThreadFactory daemons(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
-    }
-
     /** Returns when all networks run. */
-    public void start(Consumer<String> progress) {
-        startClock();
+    void start(Consumer<String> progress) {
         run.start(progress, stopper);
     }
 
-    /** For networks that run already. */
-    void startClock() {
-        ScheduledFuture<?> unused = clock.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    /** Sends a frame to the viewers twice a second. */
+    void startClock(ShowServer viewers) {
+        ScheduledFuture<?> unused =
+                clock.scheduleWithFixedDelay(() -> tick(viewers), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void tick() {
+    private void tick(ShowServer viewers) {
         ticks++;
-        if (!run.isRepeatable()
-                && !isWatched.getAsBoolean()
-                && !run.hasYoungPayments()
-                && ticks % TICKS_UNWATCHED != 0) {
+        if (!run.isRepeatable() && !viewers.isWatched() && !run.hasYoungPayments() && ticks % TICKS_UNWATCHED != 0) {
             return;
         }
         try {
             run.tick();
             if (ticks % TICKS_A_FRAME == 0) {
-                frames.accept(run.frame().encode());
+                viewers.send(run.frame());
             }
         } catch (RuntimeException bug) {
             LOG.error("the state of the networks could not be read", bug);
         }
     }
 
-    boolean offers(ShowAction action) {
-        return run.isRepeatable() || !action.needsOwnNetworks();
+    /** Whether the page has started the networks. Only then may it use their accounts, or replace a part of them. */
+    boolean isRepeatable() {
+        return run.isRepeatable();
+    }
+
+    boolean offers(Kind action) {
+        return isRepeatable() || action != Kind.DOUBLE_SPEND && action != Kind.LYING_TRACKER;
     }
 
     /** Queues an action; false while the networks start. */
-    boolean perform(ShowAction action) {
-        if (!run.isStarted() || !offers(action)) {
-            return false;
-        }
-        actions.execute(() -> {
-            if (action == ShowAction.RESTART) {
-                restart();
-            } else {
-                run.perform(action);
-            }
-        });
-        return true;
+    boolean perform(Kind action) {
+        return queue(() -> run.perform(action));
     }
 
-    private void restart() {
+    /** Queues the start of new networks; false while the networks start. */
+    boolean restart() {
+        return queue(this::replaceRun);
+    }
+
+    private boolean queue(Runnable action) {
+        boolean isStarted = run.isStarted();
+        if (isStarted) {
+            actions.execute(action);
+        }
+        return isStarted;
+    }
+
+    private void replaceRun() {
         ShowRun old = run;
         run = runs.get();
         old.close();
@@ -115,22 +111,17 @@ public final class Show implements AutoCloseable {
         }
     }
 
-    String history() {
+    Frame.History history() {
         return run.history();
     }
 
-    String invitation() {
+    Optional<Capsule> invitation() {
         return run.invitation();
-    }
-
-    /** Ends a start that has not finished; called from another thread. */
-    public void abort() {
-        stopper.stop();
     }
 
     @Override
     public void close() {
-        abort();
+        stopper.stop();
         clock.shutdownNow();
         actions.shutdownNow();
         run.close();

@@ -1,35 +1,42 @@
 package org.kindling.localnet.show;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.lab.compare.Design;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
+import org.kindling.peer.shell.Facilities;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.identity.Capsule;
 
 /** Networks that run side by side on a common clock, from their start until the next restart. */
-public final class ShowRun implements AutoCloseable {
+final class ShowRun implements AutoCloseable {
     private static final int NEWCOMERS = 3;
-    /** In each network, killed ones included. */
-    private static final int MEMBERS_MAX = 100;
+    /** Outbound links of a peer. Rationale: the links are drawn, and those of a full mesh would hide everything else. */
+    private static final int LINKS = 3;
 
     /** Frames kept for pages that are opened later, one a second. */
     private static final int FRAMES_MAX = 900;
 
-    private final List<LiveNetwork> networks;
-    private final List<PaymentSubmitter> loads = new ArrayList<>();
+    private final List<LiveNetwork> networks = new ArrayList<>();
+    private final boolean isRepeatable;
     private final Executor workers;
-    private final JsonArray events = new JsonArray();
-    private final Deque<JsonObject> frames = new ArrayDeque<>();
+    private final List<Frame.Event> events = new ArrayList<>();
+    private final Deque<Frame.Still> frames = new ArrayDeque<>();
     private volatile long startNanos = System.nanoTime();
     private long lastFrameNanos = startNanos;
     private volatile boolean isStarted;
@@ -37,41 +44,57 @@ public final class ShowRun implements AutoCloseable {
     private int members;
     private String notice = "";
 
-    private ShowRun(List<LiveNetwork> networks, Executor workers) {
-        this.workers = workers;
-        this.networks = networks;
-        this.founders = networks.get(0).plan().members();
-        this.members = founders;
-    }
-
     /** Networks that are not started yet, in which members pay each other all the time. */
-    public static ShowRun of(List<NetworkPlan> plans, Executor workers) {
-        ShowRun run = new ShowRun(plans.stream().map(LiveNetwork::of).toList(), workers);
-        run.networks.forEach(network -> network.follow(run::second));
-        run.networks.forEach(network -> run.loads.add(new PaymentSubmitter(network, workers)));
-        return run;
+    ShowRun(NetworkPage.Plan plan, Facilities facilities, String host, Executor workers) {
+        this.workers = workers;
+        this.isRepeatable = true;
+        this.founders = plan.members();
+        this.members = founders;
+        Path directory = plan.directory().resolve("run-" + System.nanoTime());
+        Limits standard = Limits.standard();
+        for (Design design : plan.designs()) {
+            boolean isServer = design == Design.CLIENT_SERVER;
+            LocalNetwork network = LocalNetwork.builder(directory.resolve(design.shortName()))
+                    .name("show-" + design.shortName())
+                    .peers(isServer ? 1 : founders)
+                    .accounts(LiveNetwork.ACCOUNTS)
+                    .slot(plan.slot())
+                    .tracker(design.hasTracker())
+                    .limits(standard.withLinks(standard.links().withOutboundMax(LINKS)))
+                    .host(host)
+                    .facilities(facilities)
+                    .build();
+            networks.add(
+                    isServer ? new ServerNetwork(network, this::second) : new PeerNetwork(network, true, this::second));
+        }
     }
 
     /** A network that runs already. */
-    static ShowRun over(RunningNetwork running, Executor workers) {
-        PeerNetwork network = new PeerNetwork(running.plan());
-        ShowRun run = new ShowRun(List.of(network), workers);
-        network.follow(run::second);
-        network.adopt(running.peers(), running.tracker(), running.trackerPort());
-        run.isStarted = true;
-        return run;
+    ShowRun(LocalNetwork running, Executor workers) {
+        this.workers = workers;
+        this.isRepeatable = false;
+        this.founders = running.peers().size();
+        this.members = founders;
+        this.isStarted = true;
+        networks.add(new PeerNetwork(running, false, this::second));
     }
 
     /** Whether the networks belong to this page, which may then replace them by new ones. */
     boolean isRepeatable() {
-        return !loads.isEmpty();
+        return isRepeatable;
+    }
+
+    /** The name of an action in the path of a request, and in events. */
+    static String name(Kind action) {
+        return action == Kind.INVITED ? "invite" : Slug.of(action);
     }
 
     /** Starts one network after the other, then the clock. */
     void start(Consumer<String> progress, Stopper stopper) {
         for (LiveNetwork network : networks) {
-            String name = network.plan().architecture().slug();
+            String name = network.design().shortName();
             network.start(
+                    founders,
                     message -> {
                         say(name + ": " + message);
                         progress.accept(name + ": " + message);
@@ -104,26 +127,24 @@ public final class ShowRun implements AutoCloseable {
         return networks.stream().anyMatch(network -> network.payments().hasYoung(second()));
     }
 
-    /** Does the same to all networks at the same time; returns when it is done. */
-    void perform(ShowAction action) {
-        if (action == ShowAction.DOUBLE_SPEND && networks.get(0).cutOff().isEmpty()) {
-            perform(ShowAction.SPLIT);
+    /**
+     * Does the same to all networks at the same time; returns when it is done. Three members come at a time, four of
+     * five are killed, and a split cuts off half of them. A double spend first splits networks that are not split.
+     */
+    void perform(Kind action) {
+        if (action == Kind.DOUBLE_SPEND && networks.get(0).cutOff().isEmpty()) {
+            perform(Kind.SPLIT);
         }
-        boolean isAdding =
-                action == ShowAction.NEWCOMERS || action == ShowAction.INVITE || action == ShowAction.LYING_TRACKER;
-        if (isAdding && members + NEWCOMERS > MEMBERS_MAX) {
-            say("a network has at most " + MEMBERS_MAX + " members here; restart to begin anew");
+        boolean isAdding = action == Kind.NEWCOMERS || action == Kind.INVITED || action == Kind.LYING_TRACKER;
+        if (isAdding && members + NEWCOMERS > LiveNetwork.MEMBERS_MAX) {
+            say("a network has at most " + LiveNetwork.MEMBERS_MAX + " members here; restart to begin anew");
             return;
         }
         say("");
         int running = living().size();
         List<Integer> chosen = chosen(action);
-        JsonObject event = new JsonObject()
-                .put("action", action.slug())
-                .put("members", chosen.size())
-                .put("running", running);
         synchronized (this) {
-            events.add(event.put("seconds", (System.nanoTime() - startNanos) / 1e9));
+            events.add(new Frame.Event(name(action), chosen.size(), running, second()));
         }
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         for (LiveNetwork network : networks) {
@@ -133,10 +154,10 @@ public final class ShowRun implements AutoCloseable {
     }
 
     /** The numbers of the members concerned, the same in all networks. */
-    private List<Integer> chosen(ShowAction action) {
+    private List<Integer> chosen(Kind action) {
         List<Integer> all = new ArrayList<>();
         switch (action) {
-            case NEWCOMERS, INVITE, LYING_TRACKER -> {
+            case NEWCOMERS, INVITED, LYING_TRACKER -> {
                 IntStream.range(members, members + NEWCOMERS).forEach(all::add);
                 members += NEWCOMERS;
             }
@@ -152,7 +173,7 @@ public final class ShowRun implements AutoCloseable {
                 List<Integer> living = living();
                 IntStream.range(0, living.size() / 2).forEach(pair -> all.add(living.get(2 * pair + 1)));
             }
-            case KILL_SERVERS, DOUBLE_SPEND, RESTORE, RESTART -> {}
+            case KILL_SERVERS, DOUBLE_SPEND, RESTORE -> {}
         }
         return all;
     }
@@ -163,7 +184,7 @@ public final class ShowRun implements AutoCloseable {
      */
     private void moveValidatorToFront(List<Integer> chosen) {
         chosen.stream()
-                .filter(member -> member < Math.min(founders, NetworkPlan.VALIDATORS_MAX))
+                .filter(member -> member < Math.min(founders, StakeNetwork.VALIDATORS_MAX))
                 .findFirst()
                 .ifPresent(validator -> Collections.swap(chosen, 0, chosen.indexOf(validator)));
     }
@@ -175,25 +196,11 @@ public final class ShowRun implements AutoCloseable {
                 .toList();
     }
 
-    private void perform(ShowAction action, LiveNetwork network, List<Integer> chosen) {
+    private void perform(Kind action, LiveNetwork network, List<Integer> chosen) {
         try {
-            Set<Integer> numbers = new HashSet<>(chosen);
-            switch (action) {
-                case NEWCOMERS -> network.addNewcomers(chosen);
-                case KILL_SERVERS -> network.killServer();
-                case INVITE -> network.invite(chosen);
-                case KILL_MEMBERS -> network.killMembers(numbers);
-                case SPLIT -> network.split(numbers);
-                case DOUBLE_SPEND -> loads.get(networks.indexOf(network)).spendTwice();
-                case LYING_TRACKER -> network.lieTo(chosen);
-                case RESTORE -> {
-                    network.restore();
-                    network.split(Set.of());
-                }
-                case RESTART -> {}
-            }
+            network.perform(action, chosen);
         } catch (StartFailed e) {
-            say(network.plan().architecture().slug() + ": " + e.getMessage());
+            say(network.design().shortName() + ": " + e.getMessage());
         }
     }
 
@@ -201,61 +208,49 @@ public final class ShowRun implements AutoCloseable {
     void tick() {
         networks.forEach(LiveNetwork::read);
         if (isStarted()) {
-            double second = second();
-            loads.forEach(load -> load.payOnce(second));
+            networks.forEach(LiveNetwork::payOnce);
         }
     }
 
     /** The present state, and what has happened since the last frame. */
-    synchronized JsonObject frame() {
-        JsonArray states = new JsonArray();
-        JsonArray transfers = new JsonArray();
-        JsonArray payments = new JsonArray();
-        for (LiveNetwork network : networks) {
-            states.add(network.state());
-            transfers.add(network.transfers().take(lastFrameNanos));
-            payments.add(network.payments().changes());
-        }
-        long now = System.nanoTime();
-        lastFrameNanos = now;
-        double seconds = isStarted ? (now - startNanos) / 1e9 : 0;
-        JsonObject still = new JsonObject().put("seconds", seconds).put("networks", states);
-        if (isStarted && (frames.isEmpty() || seconds - frames.getLast().getDouble("seconds") >= 1)) {
+    synchronized Frame frame() {
+        Frame.Still still = new Frame.Still(second(), ofEach(LiveNetwork::state));
+        List<List<Transfers.Transfer>> transfers =
+                ofEach(network -> network.transfers().take(lastFrameNanos));
+        lastFrameNanos = System.nanoTime();
+        if (isStarted && (frames.isEmpty() || still.seconds() - frames.getLast().seconds() >= 1)) {
             frames.add(still);
             if (frames.size() > FRAMES_MAX) {
                 frames.removeFirst();
             }
         }
-        return still.copy()
-                .put("started", isStarted)
-                .put("founders", founders)
-                .put("isRepeatable", isRepeatable())
-                .put("notice", notice)
-                .put("events", events.copy())
-                .put("transfers", transfers)
-                .put("payments", payments);
+        return new Frame(
+                still,
+                isStarted,
+                founders,
+                isRepeatable,
+                notice,
+                List.copyOf(events),
+                transfers,
+                ofEach(network -> network.payments().changes()));
     }
 
-    /** All that a page needs when it is opened, as JSON. */
-    synchronized String history() {
-        JsonArray payments = new JsonArray();
-        networks.forEach(network -> payments.add(network.payments().all()));
-        JsonArray kept = new JsonArray();
-        frames.forEach(kept::add);
-        return new JsonObject()
-                .put("events", events)
-                .put("payments", payments)
-                .put("frames", kept)
-                .encode();
+    synchronized Frame.History history() {
+        return new Frame.History(
+                List.copyOf(events), ofEach(network -> network.payments().all()), List.copyOf(frames));
     }
 
-    /** An invitation to the first network that other machines can join. */
-    String invitation() {
+    private <T> List<T> ofEach(Function<LiveNetwork, T> part) {
+        return networks.stream().map(part).toList();
+    }
+
+    /** An invitation to the last network of peers; without the tracker, which other machines cannot reach. */
+    Optional<Capsule> invitation() {
         return networks.stream()
-                .filter(network -> network.plan().architecture() != Architecture.SERVER)
+                .filter(network -> network.design() != Design.CLIENT_SERVER)
                 .reduce((first, last) -> last)
-                .flatMap(LiveNetwork::invitation)
-                .orElse("");
+                .flatMap(network -> network.network().invitation())
+                .map(capsule -> new Capsule(capsule.network(), List.of(), capsule.doors(), capsule.vouched()));
     }
 
     @Override

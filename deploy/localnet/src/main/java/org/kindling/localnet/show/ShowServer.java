@@ -7,15 +7,17 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.api.json.Json;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.EventReaders;
@@ -23,15 +25,18 @@ import org.kindling.http.Gate;
 import org.kindling.http.Page;
 import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
+import org.kindling.peer.lab.compare.FailurePlan.Kind;
+import org.kindling.protocol.identity.Capsule;
 import org.kindling.tracker.gate.HostNames;
 
 /**
  * Serves the page of the comparison. Any viewer may watch; actions require the token, which the page takes from its
  * address.
  */
-public final class ShowServer {
+final class ShowServer {
     private static final ConnectionLimiter.Limits LIMITS = ConnectionLimiter.Limits.standard();
     private static final int TOKEN_BYTES = 16;
+    private static final String RESTART = "restart";
 
     private final Vertx vertx;
     private final Show show;
@@ -64,14 +69,14 @@ public final class ShowServer {
     }
 
     /** A new token for the actions. */
-    public static String token() {
+    static String token() {
         byte[] secret = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(secret);
         return HexFormat.of().formatHex(secret);
     }
 
     /** Starts to listen; fails if the address cannot be bound. */
-    public static Future<ShowServer> start(
+    static Future<ShowServer> start(
             Vertx vertx, Show show, HostNames names, int port, String token, boolean isOpenToOthers) {
         Promise<ShowServer> started = Promise.promise();
         Context loop = vertx.getOrCreateContext();
@@ -92,7 +97,7 @@ public final class ShowServer {
                         .putHeader("Content-Type", Page.MEDIA_TYPE)
                         .putHeader("Content-Security-Policy", page.policy())
                         .end(page.html()));
-        paths.route(HttpMethod.GET, "/history").handler(context -> answer(context, 200, show.history()));
+        paths.route(HttpMethod.GET, "/history").handler(context -> answer(context, 200, Json.write(show.history())));
         paths.route(HttpMethod.GET, "/events").handler(this::listen);
         paths.route(HttpMethod.GET, "/invitation").handler(this::invitation);
         paths.route(HttpMethod.POST, "/actions/:name").handler(gate::admitChangeFromPage);
@@ -121,9 +126,9 @@ public final class ShowServer {
     }
 
     /** Sends a frame to all viewers. */
-    public void send(String frame) {
+    void send(Frame frame) {
         if (readers.isRead()) {
-            readers.send("data: " + frame + "\n\n");
+            readers.send("data: " + Json.write(frame) + "\n\n");
         }
     }
 
@@ -132,47 +137,46 @@ public final class ShowServer {
     }
 
     private void act(RoutingContext context) {
-        Optional<ShowAction> action = ShowAction.of(context.pathParam("name"));
-        if (action.isEmpty()) {
-            Problem.notFound("actions are: "
-                            + String.join(
-                                    ", ",
-                                    List.of(ShowAction.values()).stream()
-                                            .map(ShowAction::slug)
-                                            .toList()))
-                    .answer(context);
-        } else if (show.perform(action.get())) {
-            answer(context, 202, "{}");
-        } else if (!show.offers(action.get())) {
+        String name = context.pathParam("name");
+        Optional<Kind> action = Stream.of(Kind.values())
+                .filter(kind -> ShowRun.name(kind).equals(name))
+                .findFirst();
+        if (action.isEmpty() && !name.equals(RESTART)) {
+            String names = Stream.of(Kind.values()).map(ShowRun::name).collect(Collectors.joining(", "));
+            Problem.notFound("actions are: " + names + ", " + RESTART).answer(context);
+        } else if (!action.map(show::offers).orElseGet(show::isRepeatable)) {
             new Problem(409, "not-offered", "Not offered", "only the networks of 'kindling show' have this action")
                     .answer(context);
+        } else if (action.map(show::perform).orElseGet(show::restart)) {
+            answer(context, 202, "{}");
         } else {
             new Problem(409, "starting", "Not ready", "the networks are starting; try again in a moment")
                     .answer(context);
         }
     }
 
-    /** The invitation as text and as a QR code: an array of rows of 0 and 1. */
+    /** @param code the capsule as a QR code, in rows of 0 and 1 */
+    private record PageInvitation(String capsule, List<String> code) {}
+
     private void invitation(RoutingContext context) {
         if (!isOpenToOthers) {
             answer(context, 200, "{}");
             return;
         }
         vertx.executeBlocking(show::invitation, false)
-                .onSuccess(capsule -> {
-                    JsonObject shape = new JsonObject();
-                    if (!capsule.isEmpty()) {
-                        shape.put("capsule", capsule).put("code", code(capsule));
-                    }
-                    answer(context, 200, shape.encode());
-                })
+                .onSuccess(capsule -> answer(
+                        context,
+                        200,
+                        capsule.map(Capsule::text)
+                                .map(text -> Json.write(new PageInvitation(text, code(text))))
+                                .orElse("{}")))
                 .onFailure(failure -> Problem.unavailable(String.valueOf(failure.getMessage()))
                         .answer(context));
     }
 
-    private static JsonArray code(String text) {
+    private static List<String> code(String text) {
         QrCode code = QrCode.encodeText(text, QrCode.Ecc.LOW);
-        JsonArray rows = new JsonArray();
+        List<String> rows = new ArrayList<>();
         for (int y = 0; y < code.size; y++) {
             StringBuilder row = new StringBuilder();
             for (int x = 0; x < code.size; x++) {
@@ -183,11 +187,11 @@ public final class ShowServer {
         return rows;
     }
 
-    public int port() {
+    int port() {
         return server.actualPort();
     }
 
-    public Future<Void> close() {
+    Future<Void> close() {
         readers.close();
         vertx.cancelTimer(sweepTimer);
         return server.close();

@@ -1,7 +1,7 @@
 package org.kindling.localnet.show;
 
-import io.vertx.core.json.JsonArray;
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +16,7 @@ final class Transfers {
     /** Rationale: more between two frames cannot be seen, and a viewer's browser would have to draw them. */
     private static final int WAITING_MAX = 1_000;
 
-    /** A kind of transfer; the page knows them by their first letter. */
+    /** A kind of transfer. */
     enum Kind {
         PAYMENT,
         BLOCK,
@@ -26,10 +26,13 @@ final class Transfers {
         TRACKER
     }
 
-    private record Transfer(Kind kind, int from, int to, long nanos) {}
+    /** @param millis since the last frame */
+    record Transfer(Kind kind, int from, int to, long millis) {}
+
+    private record Waiting(Kind kind, int from, int to, long nanos) {}
 
     private final Map<NodeId, Integer> members = new ConcurrentHashMap<>();
-    private final Queue<Transfer> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
 
     void know(NodeId node, int member) {
@@ -54,24 +57,21 @@ final class Transfers {
     void add(Kind kind, int from, int to) {
         if (count.get() < WAITING_MAX) {
             count.incrementAndGet();
-            waiting.add(new Transfer(kind, from, to, System.nanoTime()));
+            waiting.add(new Waiting(kind, from, to, System.nanoTime()));
         }
     }
 
     /**
-     * Removes and returns all transfers, each as {@code [kind, from, to, milliseconds]}.
+     * Removes and returns all transfers.
      *
      * @param sinceNanos the time from which the milliseconds count
      */
-    JsonArray take(long sinceNanos) {
-        JsonArray rows = new JsonArray();
-        for (Transfer next = waiting.poll(); next != null; next = waiting.poll()) {
+    List<Transfer> take(long sinceNanos) {
+        List<Transfer> rows = new ArrayList<>();
+        for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
             count.decrementAndGet();
-            rows.add(new JsonArray()
-                    .add(next.kind().name().substring(0, 1).toLowerCase(Locale.ROOT))
-                    .add(next.from())
-                    .add(next.to())
-                    .add(Math.max(0, (next.nanos() - sinceNanos) / 1_000_000)));
+            rows.add(new Transfer(
+                    next.kind(), next.from(), next.to(), Math.max(0, (next.nanos() - sinceNanos) / 1_000_000)));
         }
         return rows;
     }

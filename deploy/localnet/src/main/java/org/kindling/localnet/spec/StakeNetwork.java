@@ -24,6 +24,9 @@ public final class StakeNetwork {
      */
     public static final long STAKE_UNITS = 1_000_000_000L;
 
+    /** Of a development network. Rationale: more validators cost CPU time on one machine without a benefit. */
+    public static final int VALIDATORS_MAX = 20;
+
     /** Balance of each development account. */
     public static final long DEVELOPMENT_UNITS = 1_000_000_000L;
 

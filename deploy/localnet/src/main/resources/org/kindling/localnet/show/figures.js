@@ -1,10 +1,28 @@
   /* Figures, verdicts and sentences about the networks. They are computed from the frames alone. */
 
   /**
+   * @typedef {Object} Member
+   * @property {number} number
+   * @property {'joining'|'connected'|'isolated'|'killed'} state
+   * @property {boolean} hasJoined whether it has ever reached the network
+   * @property {number} [branch] 0 for that of most members; absent if it knows no tip
+   */
+  /**
+   * The payments that were submitted in one second, by their present state.
+   * @typedef {Object} Second
+   * @property {number} final
+   * @property {number} included
+   * @property {number} waiting
+   * @property {number} failed
+   * @property {number} prompt those that were final in time
+   * @property {number} longestWait until one was final, in seconds
+   */
+  /**
    * The state of a network in a frame.
    * @typedef {Object} Network
    * @property {'server'|'pure'|'hybrid'} kind
-   * @property {number[][]} members number, state, whether it has joined, and its branch, height and final height
+   * @property {Member[]} members
+   * @property {{from: number, to: number}[]} links
    * @property {number[]} cutOff the members on the far side of a split
    * @property {number} promptSeconds a payment that is final within this time is final in time
    * @property {number} [withoutFinality] seconds since a block became final; absent without validators
@@ -24,6 +42,8 @@
   /** @typedef {{accepted: ?number, final: ?number}} Shares from 0 to 1; null if no payment shows it */
 
   const NEARLY_ALL = .95, CLEAR_LEAD = .2, ADDING = ['newcomers', 'invite', 'lying-tracker'];
+  /** @type {Second} */
+  const NO_PAYMENTS = {final: 0, included: 0, waiting: 0, failed: 0, prompt: 0, longestWait: 0};
 
   /**
    * The payments of one second. Pending ones can still be final in time; late ones stay late when they become final.
@@ -33,7 +53,7 @@
    *     time until final, in seconds
    */
   function outcomes(index, second) {
-    const [final, included, waiting, failed, prompt, wait] = payments[index].get(second) || [0, 0, 0, 0, 0, 0];
+    const {final, included, waiting, failed, prompt, longestWait: wait} = payments[index].get(second) || NO_PAYMENTS;
     const network = networks[index], open = included + waiting, hasFinality = 'withoutFinality' in network;
     const pending = !hasFinality || now - second - 1 <= network.promptSeconds ? open : 0;
     const waited = hasFinality && open ? Math.max(wait, now - second - 1) : wait;
@@ -92,12 +112,12 @@
   /**
    * @param {Network} network
    * @param {ShowEvent} event that adds members
-   * @returns {number[][]} the members that it has added
+   * @returns {Member[]} the members that it has added
    */
   function addedBy(network, event) {
     const earlier = events.slice(0, events.indexOf(event)).filter(one => ADDING.includes(one.action));
     const first = founders + earlier.reduce((sum, one) => sum + one.members, 0);
-    return network.members.filter(member => member[0] >= first && member[0] < first + event.members);
+    return network.members.filter(member => member.number >= first && member.number < first + event.members);
   }
 
   /**
@@ -118,7 +138,8 @@
    * @returns {Verdict}
    */
   function joinVerdict(network, event) {
-    const joined = addedBy(network, event).filter(member => member[2]).length, misled = (network.misled || []).length;
+    const joined = addedBy(network, event).filter(member => member.hasJoined).length;
+    const misled = (network.misled || []).length;
     const isLiedTo = event.action === 'lying-tracker' && misled > 0;
     const way = event.action === 'lying-tracker' && network.kind === 'pure' ? ' by invitation' : '';
     return {
@@ -167,8 +188,8 @@
   function trouble(network, recent) {
     const isLate = recent.final !== null && recent.final < NEARLY_ALL * (recent.accepted ?? 0);
     const isFailing = recent.accepted !== null && recent.accepted < NEARLY_ALL;
-    const alive = network.members.filter(member => member[1] !== KILLED);
-    const cutOff = alive.filter(member => network.cutOff.includes(member[0])).length;
+    const alive = network.members.filter(member => member.state !== KILLED);
+    const cutOff = alive.filter(member => network.cutOff.includes(member.number)).length;
     if (network.kind === 'server' && !network.server) return 'the server is down';
     if (network.kind === 'server' && cutOff) {
       return cutOff + ' of ' + counted(alive.length, 'member') + ' cannot reach the server';
@@ -243,7 +264,8 @@
   function placeApart(network, number, {width, height, rem}) {
     if (number === SERVER) return network.kind === 'server' ? [width / 4, height / 2] : [width - 2.2 * rem, 1.5 * rem];
     const isCutOff = network.cutOff.includes(number), top = network.kind === 'hybrid' ? 2.5 * rem : 0;
-    const side = network.members.map(member => member[0]).filter(other => network.cutOff.includes(other) === isCutOff);
+    const side = network.members.map(member => member.number)
+      .filter(other => network.cutOff.includes(other) === isCutOff);
     const turn = 2 * Math.PI * side.indexOf(number) / side.length - Math.PI / 2, down = (height - top) / 2;
     return [
       width * (isCutOff ? .75 : .25) + (width / 4 - 2.2 * rem) * Math.cos(turn),

@@ -69,9 +69,9 @@ final class SummaryTest {
         assertThat(summary(busy).notes()).anyMatch(note -> note.startsWith("Overload") && note.contains("Hybrid"));
         assertThat(calm.notes()).noneMatch(note -> note.contains("verload"));
         assertThat(new Calibration(calm, busy, List.of(), 1)
-                        .json()
-                        .at("/outageSeconds/remark")
-                        .asText())
+                        .agreements()
+                        .get("outageSeconds")
+                        .remark())
                 .contains("overloaded: 1 peer did not keep up");
     }
 

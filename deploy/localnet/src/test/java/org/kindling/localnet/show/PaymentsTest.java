@@ -15,13 +15,13 @@ final class PaymentsTest {
     @Test
     void aPaymentCountsInTheSecondOfItsSubmissionUntilItIsFinal() {
         payments.submitted(ONE, 7);
-        assertThat(payments.changes().encode()).isEqualTo("[[7,0,0,1,0,0,0]]");
+        assertThat(payments.changes()).containsExactly(new Payments.Second(7, 0, 0, 1, 0, 0, 0));
 
         payments.update(Set.of(ONE), Set.of(), 8);
-        assertThat(payments.changes().encode()).isEqualTo("[[7,0,1,0,0,0,0]]");
+        assertThat(payments.changes()).containsExactly(new Payments.Second(7, 0, 1, 0, 0, 0, 0));
 
         payments.update(Set.of(), Set.of(ONE), 10);
-        assertThat(payments.changes().encode()).isEqualTo("[[7,1,0,0,0,1,3]]");
+        assertThat(payments.changes()).containsExactly(new Payments.Second(7, 1, 0, 0, 0, 1, 3));
         assertThat(payments.changes()).isEmpty();
     }
 
@@ -32,7 +32,7 @@ final class PaymentsTest {
 
         payments.update(Set.of(), Set.of(), 5);
 
-        assertThat(payments.all().encode()).isEqualTo("[[0,0,0,1,0,0,0]]");
+        assertThat(payments.all()).containsExactly(new Payments.Second(0, 0, 0, 1, 0, 0, 0));
     }
 
     @Test
@@ -43,11 +43,13 @@ final class PaymentsTest {
         payments.failed(TWO);
         payments.failed(4);
         payments.update(Set.of(), Set.of(), 5);
-        assertThat(payments.all().encode()).isEqualTo("[[3,0,0,0,2,0,0],[4,0,0,0,1,0,0]]");
+        assertThat(payments.all())
+                .containsExactly(new Payments.Second(3, 0, 0, 0, 2, 0, 0), new Payments.Second(4, 0, 0, 0, 1, 0, 0));
 
         payments.update(Set.of(ONE), Set.of(TWO), 5);
 
-        assertThat(payments.all().encode()).isEqualTo("[[3,1,1,0,0,1,2],[4,0,0,0,1,0,0]]");
+        assertThat(payments.all())
+                .containsExactly(new Payments.Second(3, 1, 1, 0, 0, 1, 2), new Payments.Second(4, 0, 0, 0, 1, 0, 0));
     }
 
     @Test
@@ -57,7 +59,7 @@ final class PaymentsTest {
 
         payments.update(Set.of(), Set.of(ONE), 42);
 
-        assertThat(payments.all().encode()).isEqualTo("[[2,1,0,0,0,0,40]]");
+        assertThat(payments.all()).containsExactly(new Payments.Second(2, 1, 0, 0, 0, 0, 40));
     }
 
     @Test
@@ -67,6 +69,6 @@ final class PaymentsTest {
 
         payments.update(Set.of(), Set.of(ONE), 42);
 
-        assertThat(payments.all().encode()).isEqualTo("[[2,0,0,0,1,0,0]]");
+        assertThat(payments.all()).containsExactly(new Payments.Second(2, 0, 0, 0, 1, 0, 0));
     }
 }

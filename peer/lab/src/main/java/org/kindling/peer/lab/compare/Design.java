@@ -44,7 +44,12 @@ public enum Design {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    boolean hasTracker() {
+    /** Its name in the options of {@code show} and {@code demo}, and on the page of a live network. */
+    public String shortName() {
+        return this == CLIENT_SERVER ? "server" : slug();
+    }
+
+    public boolean hasTracker() {
         return this == TRACKER_ONLY || this == HYBRID;
     }
 }

@@ -1,4 +1,4 @@
-package org.kindling.localnet.compare;
+package org.kindling.localnet;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -53,7 +53,7 @@ final class FalseTracker {
                 GroupRule.byNetwork(),
                 new SplittableRandom(),
                 new ReplySigner(key, System.currentTimeMillis()));
-        Endpoint nowhere = new Endpoint(StagedTracker.LOOPBACK, deadEnd.actualPort());
+        Endpoint nowhere = new Endpoint(LocalTracker.LOOPBACK, deadEnd.actualPort());
         this.lies = new TrackerLies(key, new SplittableRandom(), number -> nowhere);
     }
 
@@ -61,10 +61,10 @@ final class FalseTracker {
     static Future<FalseTracker> start(Vertx vertx, int port, KeyPair key, Consumer<NodeId> misled) {
         return vertx.createNetServer()
                 .connectHandler(NetSocket::close)
-                .listen(0, StagedTracker.LOOPBACK)
+                .listen(0, LocalTracker.LOOPBACK)
                 .map(deadEnd -> new FalseTracker(vertx, deadEnd, key, misled))
                 .compose(liar -> liar.server
-                        .listen(port, StagedTracker.LOOPBACK)
+                        .listen(port, LocalTracker.LOOPBACK)
                         .map(liar)
                         .onFailure(failure -> liar.close()));
     }

@@ -1,26 +1,28 @@
-package org.kindling.localnet.compare;
+package org.kindling.localnet;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.kindling.localnet.process.Await;
+import org.kindling.peer.shell.disk.store.RememberedPort;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.tracker.Tracker;
 import org.kindling.tracker.TrackerOptions;
 
 /**
- * The tracker of a compared network on this machine, which can be killed, replaced by a liar and started again, always
+ * The tracker of a local network, which can be killed, replaced by a liar and started again, always
  * with the same port and key. Changes are made by one thread; the state can be read by any.
  */
-public final class StagedTracker {
+public final class LocalTracker {
     static final String LOOPBACK = "127.0.0.1";
 
     private final Vertx vertx;
+    private final Path portFile;
     private final KeyPair key = KeyPair.generate(new SecureRandom());
     private final Set<NodeId> misled = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Tracker honest;
@@ -28,14 +30,10 @@ public final class StagedTracker {
     /** 0 before the first start. */
     private volatile int port;
 
-    public StagedTracker(Vertx vertx) {
+    /** @param portFile remembers the port for the next run of the network */
+    LocalTracker(Vertx vertx, Path portFile) {
+        this.portFile = portFile;
         this.vertx = vertx;
-    }
-
-    /** Takes over a tracker that another command has started on this port. */
-    public void adopt(Optional<Tracker> running, int itsPort) {
-        honest = running.orElse(null);
-        port = itsPort;
     }
 
     /** Runs the honest tracker, unless it runs already. */
@@ -43,14 +41,17 @@ public final class StagedTracker {
         if (honest == null) {
             kill();
             Tracker started = Await.result(
-                    Tracker.start(vertx, TrackerOptions.standard().with(key).listeningOn(LOOPBACK, port)),
-                    "the tracker did not start");
+                    RememberedPort.in(portFile).listen(port, this::listen, Tracker::port), "the tracker did not start");
             port = started.port();
             honest = started;
         }
     }
 
-    /** Runs the liar in its place. */
+    private Future<Tracker> listen(int wanted) {
+        return Tracker.start(vertx, TrackerOptions.standard().with(key).listeningOn(LOOPBACK, wanted));
+    }
+
+    /** Runs a tracker in its place that names only peers that do not exist. */
     public void lie() {
         if (liar == null) {
             kill();

@@ -1,0 +1,169 @@
+package org.kindling.localnet;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.localnet.process.MachineShare;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.spec.NetworkDirectory;
+import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.shell.Facilities;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/** The settings of a {@link LocalNetwork}. */
+public final class LocalNetworkBuilder {
+    private final Path directory;
+    private int peers = 4;
+    private String name = "local";
+    private int accounts = 4;
+    private Duration slot = Duration.ofMillis(500);
+    private Optional<NetworkSpec> spec = Optional.empty();
+    private boolean hasTracker = true;
+    private boolean isProcesses;
+    private Optional<Limits> limits = Optional.empty();
+    private String host = "127.0.0.1";
+    private Optional<Facilities> sharedFacilities = Optional.empty();
+    private Function<Path, KeyPair> keyReader = WalletFile::read;
+    private Consumer<String> exits = message -> {};
+
+    /** The settings, once the directory has its network. */
+    record Plan(
+            Path directory,
+            NetworkSpec spec,
+            int peers,
+            boolean hasTracker,
+            boolean isProcesses,
+            Limits limits,
+            String host,
+            Optional<Facilities> sharedFacilities,
+            Function<Path, KeyPair> keyReader,
+            Consumer<String> exits) {}
+
+    LocalNetworkBuilder(Path directory) {
+        this.directory = directory;
+    }
+
+    /** The number of peers at the start; 4 by default. In a new network the first 20 are validators. */
+    public LocalNetworkBuilder peers(int count) {
+        Check.argument(count >= 1, "a network has at least 1 peer, not %s", count);
+        peers = count;
+        return this;
+    }
+
+    /** The name of a new network; {@code local} by default. */
+    public LocalNetworkBuilder name(String networkName) {
+        name = networkName;
+        return this;
+    }
+
+    /** The number of funded accounts in a new network; 4 by default. */
+    public LocalNetworkBuilder accounts(int count) {
+        accounts = count;
+        return this;
+    }
+
+    /** The interval between the blocks of a new network; 500 ms by default. A block is final two or three later. */
+    public LocalNetworkBuilder slot(Duration interval) {
+        slot = interval;
+        return this;
+    }
+
+    /** Runs this network instead of a new one with proof of stake. The keys of validators are in the directory. */
+    public LocalNetworkBuilder spec(NetworkSpec network) {
+        spec = Optional.of(network);
+        return this;
+    }
+
+    /** Whether a tracker introduces the peers, which is the default, or they invite each other. */
+    public LocalNetworkBuilder tracker(boolean isWanted) {
+        hasTracker = isWanted;
+        return this;
+    }
+
+    /** Whether each peer is a process of its own, which needs the command {@code kindling} on the class path. */
+    public LocalNetworkBuilder processes(boolean isWanted) {
+        isProcesses = isWanted;
+        return this;
+    }
+
+    /** The limits of peers in this JVM; by default the standard ones, with fewer links in a large network. */
+    public LocalNetworkBuilder limits(Limits ofEachPeer) {
+        limits = Optional.of(ofEachPeer);
+        return this;
+    }
+
+    /** The address at which peers in this JVM accept links; loopback by default. APIs are always on loopback. */
+    public LocalNetworkBuilder host(String address) {
+        host = address;
+        return this;
+    }
+
+    /** Uses these event loops and workers, which the caller closes after the network. */
+    public LocalNetworkBuilder facilities(Facilities shared) {
+        sharedFacilities = Optional.of(shared);
+        return this;
+    }
+
+    /** Reads the key file of a validator in this JVM; called once for each file. */
+    public LocalNetworkBuilder keyReader(Function<Path, KeyPair> reader) {
+        keyReader = reader;
+        return this;
+    }
+
+    /** Receives a message, on any thread, for each peer that ends without being told to. */
+    public LocalNetworkBuilder onExit(Consumer<String> listener) {
+        exits = listener;
+        return this;
+    }
+
+    /** Starts the network, and returns when all peers are linked and answer. */
+    public LocalNetwork start() {
+        LocalNetwork network = build();
+        try {
+            Stopper interruption = new Stopper();
+            network.start(message -> {}, interruption);
+            network.awaitAnswers(message -> {}, interruption);
+            if (interruption.isStopped()) {
+                throw new StartFailed("interrupted while the network in '" + directory + "' started");
+            }
+            return network;
+        } catch (RuntimeException failure) {
+            try (network) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Writes the files of a new network; {@link LocalNetwork#start(Consumer, Stopper)} starts it. */
+    public LocalNetwork build() {
+        NetworkSpec network =
+                spec.or(() -> NetworkDirectory.readSpec(directory)).orElseGet(this::newNetwork);
+        NetworkDirectory.writeSpecIfAbsent(directory, network);
+        return new LocalNetwork(new Plan(
+                directory,
+                network,
+                peers,
+                hasTracker,
+                isProcesses,
+                limits.orElseGet(() -> MachineShare.limits(peers)),
+                host,
+                sharedFacilities,
+                keyReader,
+                exits));
+    }
+
+    private NetworkSpec newNetwork() {
+        List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, StakeNetwork.VALIDATORS_MAX));
+        NetworkSpec network = StakeNetwork.development(name, validators, slot.toMillis(), accounts);
+        StakeNetwork.writeKeys(directory, validators);
+        return network;
+    }
+}

@@ -1,0 +1,352 @@
+package org.kindling.localnet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.link.BanRequest;
+import org.kindling.api.status.ProbeAnswer;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.PeerClient;
+import org.kindling.client.PeerDirectory;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
+import org.kindling.localnet.process.PeerProcess;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.RunningPeer.ApiAddress;
+import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.spec.NetworkDirectory;
+import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.shell.Facilities;
+import org.kindling.peer.shell.PeerOptions;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/** A peer of a {@link LocalNetwork}, in this JVM or in a process of its own. It keeps its identity over restarts. */
+public final class LocalPeer {
+    private static final long SPLIT_SECONDS = Duration.ofDays(365).toSeconds();
+    private static final String SILENT = " does not run, or does not answer yet";
+    private static final String BAN_REASON = "split";
+
+    private final LocalNetworkBuilder.Plan plan;
+    private final Facilities facilities;
+    private final int number;
+    private final List<String> trackers;
+    private final Consumer<LocalPeer> onStart;
+    private final Optional<Path> keyFile;
+    private final Optional<KeyPair> key;
+
+    /** Bans outlast a restart. */
+    private final Set<NodeId> banned = new HashSet<>();
+
+    private final List<Double> startSeconds = new CopyOnWriteArrayList<>();
+
+    /** At most one of these two is set; none while the peer is stopped. */
+    private volatile @Nullable RunningPeer inJvm;
+
+    private volatile @Nullable PeerProcess process;
+
+    /** Null until the API of this run has answered. */
+    private volatile @Nullable Api api;
+
+    private volatile @Nullable NodeId node;
+    private volatile long startNanos;
+
+    private record Api(String url, PeerClient client) {
+        Api(String url, String token) {
+            this(url, PeerClient.of(url, token));
+        }
+    }
+
+    LocalPeer(
+            LocalNetworkBuilder.Plan plan,
+            Facilities facilities,
+            int number,
+            List<String> trackers,
+            Consumer<LocalPeer> onStart) {
+        this.plan = plan;
+        this.facilities = facilities;
+        this.number = number;
+        this.trackers = trackers;
+        this.onStart = onStart;
+        this.keyFile = Optional.of(StakeNetwork.keyFile(plan.directory(), number + 1))
+                .filter(file -> isFounder() && Files.exists(file));
+        this.key = plan.isProcesses() ? Optional.empty() : keyFile.map(plan.keyReader());
+    }
+
+    /** Counted from 0. */
+    public int number() {
+        return number;
+    }
+
+    /** Whether the network has started with it. */
+    public boolean isFounder() {
+        return number < plan.peers();
+    }
+
+    /** Its data directory. */
+    public Path directory() {
+        return NetworkDirectory.peer(plan.directory(), number);
+    }
+
+    /** Whether it was started, and not stopped or killed since. */
+    public boolean isRunning() {
+        return inJvm != null || process != null;
+    }
+
+    /** Empty while it is stopped, and for a process. */
+    public Optional<RunningPeer> inJvm() {
+        return Optional.ofNullable(inJvm);
+    }
+
+    /** The process in which it runs. */
+    public ProcessHandle process() {
+        PeerProcess own = process;
+        return own == null ? ProcessHandle.current() : own.process().toHandle();
+    }
+
+    /** The time from each of its starts until its API answered. */
+    public List<Double> startSeconds() {
+        return List.copyOf(startSeconds);
+    }
+
+    // ------------------------------------------------------------------ start and stop
+
+    /** Starts a stopped peer again, from its data directory. */
+    public void restart() {
+        start(Optional.empty(), trackers);
+    }
+
+    /** As {@link #restart}, but does not name a tracker to it. */
+    public void restartWithoutTracker() {
+        start(Optional.empty(), List.of());
+    }
+
+    void start(Optional<Capsule> invitation, List<String> trackerUrls) {
+        if (isRunning()) {
+            throw new IllegalStateException(this + " runs already; stop or kill it first");
+        }
+        api = null;
+        startNanos = System.nanoTime();
+        if (plan.isProcesses()) {
+            startProcess(invitation, trackerUrls);
+        } else {
+            startInJvm(invitation, trackerUrls);
+        }
+        onStart.accept(this);
+    }
+
+    private boolean isMiner() {
+        return plan.spec().rules() instanceof NetworkSpec.Rules.ProofOfWork;
+    }
+
+    /** An invited newcomer fetches the network spec from the peers that its invitation names. */
+    private void startInJvm(Optional<Capsule> invitation, List<String> trackerUrls) {
+        PeerOptions options = PeerOptions.in(directory())
+                .within(plan.limits())
+                .listeningOn(plan.host(), 0)
+                .asking(trackerUrls);
+        options = isFounder() || invitation.isEmpty() ? options.of(plan.spec()) : options;
+        options = invitation.isPresent() ? options.invitedBy(invitation.get()) : options;
+        options = key.isPresent() ? options.validating(key.get()) : options;
+        RunningPeer started =
+                RunningPeer.start(facilities, isMiner() ? options.mining() : options, ApiAddress.ANY_LOOPBACK_PORT);
+        node = started.node().node();
+        connected(new Api(started.apiUrl(), started.node().apiToken()));
+        inJvm = started;
+        // The JDK may still hold a connection to the previous run. A read replaces it; a change would fail on it.
+        Optional<ProbeAnswer> unused = read(PeerRoutes.LIVE.at());
+        started.node().stopped().onFailure(failure -> {
+            if (started.equals(inJvm)) {
+                plan.exits().accept(this + " ended: " + failure.getMessage());
+            }
+        });
+    }
+
+    private void startProcess(Optional<Capsule> invitation, List<String> trackerUrls) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "peer",
+                "--data",
+                directory().toString(),
+                "--network",
+                plan.directory().toString()));
+        if (isMiner()) {
+            arguments.add("--mine");
+        }
+        keyFile.ifPresent(file -> arguments.addAll(List.of("--validator", file.toString())));
+        trackerUrls.forEach(url -> arguments.addAll(List.of("--tracker", url)));
+        invitation.ifPresent(capsule -> arguments.addAll(List.of("--join", capsule.text())));
+        try {
+            Files.deleteIfExists(directory().resolve(RunningPeer.API_FILE));
+        } catch (IOException e) {
+            throw new StartFailed("'" + directory() + "' cannot be written: " + FileFailure.reason(e), e);
+        }
+        PeerProcess started = PeerProcess.start("org.kindling.cli.Main", directory(), arguments);
+        process = started;
+        started.onExit(() -> {
+            if (started.equals(process)) {
+                plan.exits().accept(this + " ended; its log is " + directory().resolve("peer.log"));
+            }
+        });
+    }
+
+    /** Fails if its process has ended by itself. */
+    void requireAlive() {
+        if (!process().isAlive()) {
+            throw new StartFailed(this + " ended before it was ready; its log is "
+                    + directory().resolve("peer.log"));
+        }
+    }
+
+    /** Stops it in order. */
+    public void stop() {
+        stopAll(List.of(this));
+    }
+
+    /** Stops peers at the same time. Rationale: the remaining ones would try to replace the lost links. */
+    static void stopAll(List<LocalPeer> peers) {
+        List<RunningPeer> inJvm = new ArrayList<>();
+        List<PeerProcess> processes = new ArrayList<>();
+        peers.forEach(peer -> peer.end(inJvm::add, processes::add));
+        processes.forEach(each -> each.process().destroy());
+        processes.forEach(PeerProcess::close);
+        RunningPeer.closeAll(inJvm);
+    }
+
+    /** Stops it without any cleanup, like a power failure. */
+    public void kill() {
+        end(RunningPeer::kill, own -> own.process().destroyForcibly().onExit().join());
+    }
+
+    private void end(Consumer<RunningPeer> endInJvm, Consumer<PeerProcess> endProcess) {
+        Optional<RunningPeer> peer = inJvm();
+        Optional<PeerProcess> own = Optional.ofNullable(process);
+        inJvm = null;
+        process = null;
+        api = null;
+        peer.ifPresent(endInJvm);
+        own.ifPresent(endProcess);
+    }
+
+    // ------------------------------------------------------------------ API
+
+    /** A client that pays and waits through this peer. Ask for a new one after a restart. */
+    public KindlingClient client() throws IOException {
+        return KindlingClient.connect(api());
+    }
+
+    /** A client of every route, with the token. */
+    public PeerClient api() throws IOException {
+        return connection().orElseThrow(() -> new IOException(this + SILENT)).client();
+    }
+
+    public String apiUrl() {
+        return connection().orElseThrow(() -> new StartFailed(this + SILENT)).url();
+    }
+
+    /** Whether it runs, and its API has answered since its start. */
+    public boolean hasAnswered() {
+        return connection().isPresent();
+    }
+
+    private Optional<Api> connection() {
+        Api known = api;
+        return known == null && process != null ? connect() : Optional.ofNullable(known);
+    }
+
+    private synchronized Optional<Api> connect() {
+        Path url = directory().resolve(RunningPeer.API_FILE);
+        if (api == null && Files.exists(url)) {
+            try {
+                Api found =
+                        new Api(TextFile.value(url), TextFile.value(directory().resolve(PeerDirectory.TOKEN_FILE)));
+                node = found.client().status().node();
+                connected(found);
+            } catch (IOException | IllegalArgumentException notReady) {
+                return Optional.empty();
+            }
+        }
+        return Optional.ofNullable(api);
+    }
+
+    private void connected(Api found) {
+        startSeconds.add((System.nanoTime() - startNanos) / 1e9);
+        api = found;
+    }
+
+    /** Empty if the peer is stopped or too busy, or refuses the request. */
+    public <A> Optional<A> read(ApiRoute.Target<Void, A> target) {
+        try {
+            return Optional.of(api().call(target));
+        } catch (IOException stoppedOrBusy) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if it does not answer. */
+    public Optional<StatusAnswer> status() {
+        return read(PeerRoutes.STATUS.at());
+    }
+
+    boolean isLinked() {
+        return status().filter(status -> status.links() > 0).isPresent();
+    }
+
+    /** Empty until it has answered once. */
+    public Optional<NodeId> node() {
+        return node != null || hasAnswered() ? Optional.ofNullable(node) : Optional.empty();
+    }
+
+    /** A capsule with which another peer can join; empty if it does not answer. */
+    public Optional<Capsule> invitation() {
+        return read(PeerRoutes.CAPSULE.at()).map(answer -> {
+            try {
+                return Capsule.parse(answer.capsule());
+            } catch (MalformedException e) {
+                throw new StartFailed(this + " created an invalid capsule: " + e.getMessage(), e);
+            }
+        });
+    }
+
+    /** Bans these nodes, and lifts the other bans of earlier calls. Does nothing until the peer answers. */
+    void banOnly(Set<NodeId> nodes) {
+        if (nodes.equals(banned) || !hasAnswered()) {
+            return;
+        }
+        try {
+            for (NodeId other : nodes) {
+                if (!banned.contains(other)) {
+                    api().call(PeerRoutes.BAN.at(), new BanRequest(other.hex(), SPLIT_SECONDS, BAN_REASON));
+                    banned.add(other);
+                }
+            }
+            for (NodeId other : Set.copyOf(banned)) {
+                if (!nodes.contains(other)) {
+                    api().call(PeerRoutes.UNBAN.at(other.hex()));
+                    banned.remove(other);
+                }
+            }
+        } catch (IOException e) {
+            throw new StartFailed(this + " did not change a ban: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the peer in " + directory();
+    }
+}

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonTree.Numeral;
 import org.kindling.protocol.Bytes;
@@ -22,6 +23,9 @@ import org.kindling.protocol.ledger.Height;
 final class Scalars {
     /** The constant that stands for the values of a later release. */
     private static final String UNKNOWN = "UNKNOWN";
+
+    /** JSON has no such numbers, so they are written as text. */
+    private static final List<String> NOT_FINITE = List.of("NaN", "Infinity", "-Infinity");
 
     private Scalars() {}
 
@@ -75,8 +79,8 @@ final class Scalars {
             return Integer.valueOf(digits(tree));
         }
         if (type == double.class || type == Double.class) {
-            boolean isNotFinite = tree.equals("NaN") || tree.equals("Infinity") || tree.equals("-Infinity");
-            return Double.valueOf(isNotFinite ? (String) tree : digits(tree));
+            // Compares text only: the first call of a record's equals costs a command about 30 ms.
+            return Double.valueOf(tree instanceof String text && NOT_FINITE.contains(text) ? text : digits(tree));
         }
         if (type == BigDecimal.class) {
             return new BigDecimal(digits(tree));

@@ -14,6 +14,12 @@
   <name>Kindling lab</name>
   <description>Deterministic simulation of whole networks, with faults, invariants and scenarios.</description>
 
+  <properties>
+    <!-- One JVM with a thread for each core, so that the peer is compiled to machine code only once. -->
+    <kindling.forks>1</kindling.forks>
+    <kindling.it.forks>1</kindling.it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.kindling</groupId>
@@ -28,4 +34,14 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- With all seeds the optimising compiler pays off. -->
+    <profile>
+      <id>processes</id>
+      <properties>
+        <kindling.test.jit/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

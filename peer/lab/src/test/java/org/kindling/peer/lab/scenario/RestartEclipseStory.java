@@ -9,6 +9,7 @@ import org.kindling.peer.lab.scenario.discovery.RestartEclipse;
 
 final class RestartEclipseStory {
     @Seeds(2)
+    @Tag("processes")
     void aHundredRestartsWithAFloodedAddressBookFindAnHonestPeer(long seed) {
         RunReport report = ScenarioAssert.passes(new RestartEclipse(), seed, 25);
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs a scenario test once for each seed from 1 on; the test takes the seed as a {@code long}. The default build runs
- * two fifths of the seeds.
+ * the first seed only.
  *
  * <p>Seeds run in parallel. Rationale: a simulation has one thread and shares nothing with another, and the machine has
  * more than one core.

@@ -15,9 +15,6 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
     /** Set by the profiles {@code processes} and {@code long}. */
     private static final boolean ARE_ALL_RUN = Boolean.getBoolean("kindling.seeds.all");
 
-    /** Rationale: the default build must be short; continuous integration runs all seeds. */
-    private static final double SHARE_BY_DEFAULT = 0.4;
-
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return context.getRequiredTestMethod().isAnnotationPresent(Seeds.class);
@@ -26,8 +23,7 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         int seeds = context.getRequiredTestMethod().getAnnotation(Seeds.class).value();
-        long run = ARE_ALL_RUN ? seeds : Math.max(1, (long) (seeds * SHARE_BY_DEFAULT));
-        return LongStream.rangeClosed(1, run).mapToObj(OneSeed::new);
+        return LongStream.rangeClosed(1, ARE_ALL_RUN ? seeds : 1).mapToObj(OneSeed::new);
     }
 
     private record OneSeed(long seed) implements TestTemplateInvocationContext, ParameterResolver {

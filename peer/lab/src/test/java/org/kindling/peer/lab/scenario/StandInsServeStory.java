@@ -8,6 +8,7 @@ import org.kindling.peer.lab.scenario.discovery.StandInsServe;
 
 final class StandInsServeStory {
     @Seeds(2)
+    @Tag("processes")
     void aFewPeersServeWhileTheTrackerIsDown(long seed) {
         RunReport report = ScenarioAssert.passes(new StandInsServe(), seed, 12);
 

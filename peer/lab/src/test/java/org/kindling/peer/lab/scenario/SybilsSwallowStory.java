@@ -16,6 +16,7 @@ final class SybilsSwallowStory {
     }
 
     @Seeds(2)
+    @Tag("processes")
     void transactionsArriveAtPeersThatRestartAmongSybils(long seed) {
         RunReport report = ScenarioAssert.passes(SybilsSwallow.connectedFirst(), seed, 12);
 

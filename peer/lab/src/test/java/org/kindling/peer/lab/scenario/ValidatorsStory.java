@@ -161,6 +161,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(5)
+    @Tag("processes")
     void threeFalseValidatorsOfTenCauseNoConflict(long seed) {
         ScenarioAssert.passes(new FalseValidators(), seed, 10);
     }

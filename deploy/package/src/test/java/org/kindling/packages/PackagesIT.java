@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /**
  * The archive, the Debian package and the image in a new Debian system, which has Java but neither the source tree nor
- * Maven. Needs root and debootstrap. All commands run in a network of their own.
+ * Maven. Needs root and debootstrap. Each test has its own copy of the system, and each command its own network.
  */
 @Tag("interop")
 final class PackagesIT {
@@ -103,12 +104,15 @@ final class PackagesIT {
             wait $!
             """;
 
-    private static Path system;
+    private static Path original;
+
+    /** The copy of {@link #original} that belongs to this test. */
+    private Path system;
 
     @BeforeAll
     static void createSystem(@TempDir Path temporary) throws Exception {
         // Unlike the temporary directory, this one is accessible to all users.
-        system = temporary.resolve("debian");
+        original = temporary.resolve("debian");
         // The release itself, not its updates, whose code name continues with "-updates" or "-security".
         String release = run("apt-get", "indextargets", "--format", "$(CODENAME) $(REPO_URI)", "Created-By: Packages")
                 .lines()
@@ -121,20 +125,25 @@ final class PackagesIT {
                 "--variant=minbase",
                 "--include=openjdk-17-jre-headless,adduser,systemd-sysv,dbus,curl,nftables",
                 nameAndMirror[0],
-                system.toString(),
+                original.toString(),
                 nameAndMirror[1]);
     }
 
-    /** Removing the package keeps them. */
     @BeforeEach
-    void deleteDataOfOtherTests() throws Exception {
-        run("rm", "-rf", system.resolve("var/lib/kindling").toString());
+    void copySystem(@TempDir Path temporary) throws Exception {
+        system = temporary.resolve("debian");
+        run("cp", "--archive", original.toString(), system.toString());
     }
 
     /** JUnit would warn about each of its symbolic links. */
+    @AfterEach
+    void deleteCopy() throws Exception {
+        run("rm", "-r", system.toString());
+    }
+
     @AfterAll
     static void deleteSystem() throws Exception {
-        run("rm", "-r", system.toString());
+        run("rm", "-r", original.toString());
     }
 
     @Test
@@ -214,17 +223,13 @@ final class PackagesIT {
         List<String> command = new ArrayList<>(List.of("sh", "-c", RUN_CONTAINER, "sh"));
         command.addAll(words(at(config, "Entrypoint")));
         command.addAll(words(at(peer, "command")));
-        try {
-            for (String layer : words(at(manifest, "Layers"))) {
-                run("tar", "--numeric-owner", "-xzf", image.resolve(layer).toString(), "-C", system.toString());
-            }
-            inSystem("root", "kindling", "network", "create", "village", "--out", "/opt/village");
-            inSystem("root", "install", "--mode=644", "/opt/village/network.spec", "/opt");
-
-            inSystem(at(config, "User").toString(), command.toArray(String[]::new));
-        } finally {
-            inSystem("root", "rm", "-rf", "/usr/local/bin/kindling", "/opt/kindling", "/data");
+        for (String layer : words(at(manifest, "Layers"))) {
+            run("tar", "--numeric-owner", "-xzf", image.resolve(layer).toString(), "-C", system.toString());
         }
+        inSystem("root", "kindling", "network", "create", "village", "--out", "/opt/village");
+        inSystem("root", "install", "--mode=644", "/opt/village/network.spec", "/opt");
+
+        inSystem(at(config, "User").toString(), command.toArray(String[]::new));
 
         assertThat(words(at(manifest, "RepoTags"))).contains(at(peer, "image").toString());
         assertThat(at(peer, "environment", "KINDLING_ADVERTISE")).isNotNull();
@@ -277,7 +282,7 @@ final class PackagesIT {
         }
     }
 
-    private static String inSystem(String user, String... command) throws Exception {
+    private String inSystem(String user, String... command) throws Exception {
         List<String> line = new ArrayList<>(List.of("unshare", "--mount", "--pid", "--net", "--fork", "--kill-child"));
         line.addAll(List.of("sh", "-c", ENTER, system.toString(), "--userspec=" + user, system.toString()));
         line.addAll(List.of(command));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.kindling.cli.settings.Settings;
@@ -20,7 +21,7 @@ public record CommandOutput(int exitCode, String out, String err) {
     public static CommandOutput by(String... line) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = Main.commandLine()
+        int exitCode = Main.commandLineFor(List.of(line))
                 .setDefaultValueProvider(new Settings(Map.of(), new Properties()))
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))

@@ -36,6 +36,8 @@ final class TidyTest {
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b");
     private static final Pattern MACHINE_PATH =
             Pattern.compile("(?<![\\w.}~-])/(home|root|work|Users)/\\w|\\b[A-Z]:\\\\Users");
+    private static final Pattern TEST_ANNOTATION = Pattern.compile("\\w*Test|TestFactory|Seeds");
+    private static final Pattern TEST_FILE = Pattern.compile(".*(Test|IT|Story|Bench)\\.java");
     private static final Pattern SLEEP = Pattern.compile("\\.sle" + "ep\\(");
 
     private static final List<SourceFile> TREE = SourceTree.read();
@@ -114,6 +116,12 @@ final class TidyTest {
     }
 
     @Test
+    void everyTestClassHasANameThatTheBuildRuns() {
+        assertTidy(java(), TidyTest::neverRun);
+        assertCaught(TidyTest::neverRun, "class A { @Test void a() {} }");
+    }
+
+    @Test
     void noFileKnowsWhichMachineItWasWrittenOn() {
         assertTidy(TREE.stream(), lines(MACHINE_PATH, "names a folder of one machine"));
         assertCaught(lines(MACHINE_PATH, "names a folder of one machine"), "see /ho" + "me/alice/kindling");
@@ -169,6 +177,13 @@ final class TidyTest {
                 .filter(annotation -> annotation.startsWith("Dis" + "abled"))
                 .map(annotation -> file.path() + " switches a test off")
                 .toList();
+    }
+
+    private static List<String> neverRun(SourceFile file) {
+        boolean hasTests = file.outline().annotations().stream().anyMatch(TEST_ANNOTATION.asMatchPredicate());
+        return hasTests && !TEST_FILE.matcher(file.path()).matches()
+                ? List.of(file.path() + " has tests that neither Surefire nor Failsafe runs")
+                : List.of();
     }
 
     private static Function<SourceFile, List<String>> lines(Pattern pattern, String complaint) {

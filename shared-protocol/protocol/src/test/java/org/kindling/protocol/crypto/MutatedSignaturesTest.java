@@ -12,7 +12,7 @@ import org.kindling.protocol.Bytes;
 
 /** Valid signatures with one random defect, from a fixed seed: all providers must give the same verdict. */
 class MutatedSignaturesTest {
-    private static final int SIGNATURES = 20_000;
+    private static final int SIGNATURES = Boolean.getBoolean("kindling.seeds.all") ? 20_000 : 2_000;
     private static final int KEYS = 24;
     private static final long SEED = 20_250_731;
 

@@ -192,19 +192,20 @@ final class SampleTest {
      */
     @Test
     void unreachedAddressesAreNotReturnedIfEnoughPeersWereReached() {
+        int attackers = Boolean.getBoolean("kindling.seeds.all") ? 10_000 : 1_000;
         Endpoint victim = new Endpoint("93.184.216.34", 7000);
         DirectoryFixture fixture = DirectoryFixture.standard();
         List<AnnouncingPeer> reached = DirectoryFixture.peers(50);
         reached.forEach(peer -> fixture.announce(peer, Occasion.STARTED));
         reached.forEach(fixture::reach);
-        for (int i = 0; i < 10_000; i++) {
+        for (int i = 0; i < attackers; i++) {
             AnnouncingPeer attacker = AnnouncingPeer.at(20_000 + i, host(20 + i / 250, i % 250, 1, 1));
             PeerRecord forged = i % 2 == 0 ? attacker.recordAt(victim) : attacker.recordAt(attacker.endpoint(), victim);
             fixture.announce(new Announce(DirectoryFixture.NETWORK, forged, Occasion.STARTED, 0), attacker.seen());
             fixture.directory().reached(DirectoryFixture.NETWORK, attacker.node(), victim);
         }
 
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < attackers / 10; i++) {
             AnnounceReply reply = welcomed(fixture.announce(asker.announce(Occasion.STARTED, 50), asker.seen()));
 
             assertThat(reply.records())

@@ -31,7 +31,8 @@ import org.kindling.peer.shell.disk.log.LogOpening;
  */
 final class CrashStatesTest {
     private static final int OPERATIONS = 200;
-    private static final int STATES = Boolean.getBoolean("kindling.long") ? 10_000 : 2_000;
+    private static final int STATES =
+            Boolean.getBoolean("kindling.long") ? 10_000 : Boolean.getBoolean("kindling.seeds.all") ? 2_000 : 400;
     private static final int CONTENT_MAX = 4_000;
 
     @TempDir

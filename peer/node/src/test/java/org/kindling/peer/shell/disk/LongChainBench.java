@@ -17,7 +17,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
- * Prints how start time and memory of a ledger depend on its length; run with {@code -Pbench -Dtest=LongChainBench}.
+ * Prints how start time and memory of a ledger depend on its length; run with {@code -Pbench}.
  */
 @Tag("bench")
 final class LongChainBench {

@@ -28,7 +28,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 
-/** Prints disk throughput; run with {@code -Pbench -Dtest=StorageBench}. */
+/** Prints disk throughput; run with {@code -Pbench}. */
 @Tag("bench")
 public final class StorageBench {
     private static final int FRAMES = 100_000;

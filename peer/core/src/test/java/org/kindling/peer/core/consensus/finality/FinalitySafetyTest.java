@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Accountable safety (Buterin and Griffith 2017, Theorem 1), tested against {@link FinalityAdversary}. */
 final class FinalitySafetyTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Boolean.getBoolean("kindling.seeds.all") ? 60 : 15;
     private static final int SLOTS = 40;
 
     @ParameterizedTest

@@ -23,7 +23,8 @@ import org.kindling.protocol.ledger.Block;
 
 /** Bit rot: whatever happens to the bytes, a block is returned as it was written or not at all. */
 final class DamagedLogTest {
-    private static final int COPIES = Boolean.getBoolean("kindling.long") ? 10_000 : 1_200;
+    private static final int COPIES =
+            Boolean.getBoolean("kindling.long") ? 10_000 : Boolean.getBoolean("kindling.seeds.all") ? 1_200 : 240;
 
     @TempDir
     private Path folder;

@@ -12,7 +12,7 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.tracker.FreePort;
 
-final class MemberListenerTest {
+final class MemberListenerIT {
     private static final String REMOTE = "203.0.113.77";
 
     @Test

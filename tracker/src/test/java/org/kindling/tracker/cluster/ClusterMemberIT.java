@@ -23,7 +23,7 @@ import org.kindling.tracker.cluster.ClusterMember.Kind;
 
 /** The start and the end of a single member. */
 @Timeout(120)
-final class ClusterMemberTest {
+final class ClusterMemberIT {
     private static final ClusterListener NO_LISTENER = new ClusterListener() {
         @Override
         public void batchAdded(ClusterMember.Entry entry) {}

@@ -17,7 +17,8 @@
     </license>
   </licenses>
 
-  <!-- A module may depend only on earlier ones; docs/architecture.md has the picture. -->
+  <!-- A module may depend only on earlier ones; docs/architecture.md has the picture. .mvn/maven.config builds
+       independent modules in parallel; its other option keeps their downloads from sharing a partial file. -->
   <modules>
     <module>shared-protocol/protocol</module>
     <module>shared-protocol/api</module>
@@ -39,6 +40,9 @@
 
     <!-- -Dquick uses another build directory, so that unchecked class files are never taken for checked ones. -->
     <kindling.target>target</kindling.target>
+    <!-- The profile test-checks replaces both. -->
+    <kindling.test.classes>test-classes</kindling.test.classes>
+    <kindling.test.checks>-proc:none</kindling.test.checks>
 
     <!-- Versions of run-time libraries. -->
     <accp.version>2.5.0</accp.version>
@@ -87,13 +91,18 @@
     <kindling.seeds.all>false</kindling.seeds.all>
     <coverageArgLine/>
     <kindling.newer.jvm/>
-    <!-- Test classes that run at a time, each in its own JVM: a story keeps one core busy, and a test with sockets
-         mostly waits. -->
+    <!-- Test classes of one module that run at a time, each in its own JVM. Integration tests mostly wait. -->
     <kindling.forks>2</kindling.forks>
+    <kindling.it.forks>3</kindling.it.forks>
+    <!-- Most test JVMs end before the optimising compiler pays off. Without it the code cache would shrink to 48 MB. -->
+    <kindling.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</kindling.test.jit>
+    <!-- -Dtest and -Dit.test name a class that only one of the modules has. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The serial collector saves a tenth of the time on two cores. Saved fuzzing inputs run as ordinary tests, without
          instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. -->
     <jazzer.hooks>false</jazzer.hooks>
-    <kindling.test.jvm>${kindling.newer.jvm} -Djazzer.hooks=${jazzer.hooks} -Xshare:auto -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
+    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Xshare:auto -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>
@@ -368,6 +377,7 @@
 
   <build>
     <directory>${project.basedir}/${kindling.target}</directory>
+    <testOutputDirectory>${project.build.directory}/${kindling.test.classes}</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -395,7 +405,6 @@
           <configuration>
             <includes>
               <include>**/*Test.java</include>
-              <include>**/*Transcript.java</include>
             </includes>
             <excludedGroups>${kindling.without}</excludedGroups>
             <forkCount>${kindling.forks}</forkCount>
@@ -415,10 +424,13 @@
             <includes>
               <include>**/*IT.java</include>
               <include>**/*Story.java</include>
+              <include>**/*Bench.java</include>
             </includes>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <excludedGroups>${kindling.without}</excludedGroups>
-            <forkCount>${kindling.forks}</forkCount>
+            <forkCount>${kindling.it.forks}</forkCount>
+            <!-- The same classes overlap on every machine, and the longest ones do not come last. -->
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <argLine>@{coverageArgLine} ${kindling.test.jvm}</argLine>
             <systemPropertyVariables>
@@ -552,7 +564,7 @@
         <kindling.target>target/quick</kindling.target>
       </properties>
     </profile>
-    <!-- The default build: all static checks. -->
+    <!-- The default build: the static checks. -->
     <profile>
       <id>gates</id>
       <activation>
@@ -602,10 +614,9 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <!-- Tests pass null on purpose, so Error Prone checks them and NullAway does not. -->
                   <compilerArgs combine.children="append">
                     <arg>-Xlint:all,-processing,-try</arg>
-                    <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF</arg>
+                    <arg>${kindling.test.checks}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -685,6 +696,14 @@
         </plugins>
       </build>
     </profile>
+    <!-- Error Prone also checks the tests, which takes over a minute. Tests pass null on purpose, so NullAway does not. -->
+    <profile>
+      <id>test-checks</id>
+      <properties>
+        <kindling.test.classes>checked/test-classes</kindling.test.classes>
+        <kindling.test.checks>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF</kindling.test.checks>
+      </properties>
+    </profile>
     <!-- mvn verify -Pcoverage: target/site/jacoco of each module shows the coverage; a tenth slower. -->
     <profile>
       <id>coverage</id>
@@ -735,6 +754,8 @@
         <kindling.without.long>nothing</kindling.without.long>
         <kindling.without.processes>nothing</kindling.without.processes>
         <kindling.long>true</kindling.long>
+        <kindling.it.forks>2</kindling.it.forks>
+        <kindling.test.jit/>
         <kindling.seeds.all>true</kindling.seeds.all>
       </properties>
     </profile>
@@ -742,9 +763,11 @@
       <id>bench</id>
       <properties>
         <kindling.without.bench>nothing</kindling.without.bench>
+        <kindling.it.forks>1</kindling.it.forks>
+        <kindling.test.jit/>
       </properties>
     </profile>
-    <!-- Tests with several processes or a whole cluster, which take too long for the default build. -->
+    <!-- All seeds, and the tests that take too long for the default build: most have several processes or a cluster. -->
     <profile>
       <id>processes</id>
       <properties>

@@ -152,38 +152,8 @@
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
-            <manifestEntries>
-              <Class-Path>lib/kindling-bench.jar</Class-Path>
-            </manifestEntries>
           </archive>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-jar</id>
-            <configuration>
-              <excludes>
-                <exclude>org/kindling/cli/bench/**</exclude>
-                <exclude>META-INF/services/org.kindling.cli.OptionalCommand</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <!-- The command bench, which an installation may leave out. -->
-          <execution>
-            <id>bench</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>bench</classifier>
-              <archive combine.self="override"/>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includes>
-                <include>org/kindling/cli/bench/**</include>
-                <include>META-INF/services/org.kindling.cli.OptionalCommand</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -206,7 +176,8 @@
         Removes the signatures of these jars. Rationale: a JVM that loads one class of a signed jar reads and keeps the
         digests of all its classes, fifty thousand strings per process, and cannot map its classes from the launcher's CDS
         archive. The signatures serve JVMs that require them of installed cipher providers; Kindling installs none.
-        The JVM also keeps the directory of each jar in its heap, so the providers in Bouncy Castle are left out.
+        The JVM also keeps the directory of each jar in its heap, so the providers in Bouncy Castle are left out. Decision
+        19 has the gains.
       -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -239,29 +210,18 @@
               </target>
             </configuration>
           </execution>
-          <!-- kindling.jar for the command peer: without Hazelcast, whose directory alone takes 1.5 MiB of heap. -->
+          <!-- The JVM options, where the launchers can read them. -->
           <execution>
-            <id>peer-command</id>
+            <id>arguments</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <pathconvert property="peer.libraries" refid="maven.runtime.classpath" pathsep=" ">
-                  <chainedmapper>
-                    <flattenmapper/>
-                    <regexpmapper from="^(?!hazelcast-).*\.jar$$" to="\0"/>
-                  </chainedmapper>
-                </pathconvert>
-                <delete file="${project.build.directory}/lib/kindling-peer-command.jar"/>
-                <jar destfile="${project.build.directory}/lib/kindling-peer-command.jar" modificationtime="${project.build.outputTimestamp}">
-                  <manifest>
-                    <attribute name="Class-Path" value="kindling-bench.jar ${peer.libraries}"/>
-                    <attribute name="Implementation-Version" value="${project.version}"/>
-                  </manifest>
-                  <zipfileset src="${project.build.directory}/kindling.jar"/>
-                </jar>
+                <copy todir="${project.build.directory}/lib" overwrite="true">
+                  <fileset dir="${project.basedir}/../localnet/src/main/resources/org/kindling/localnet/process" includes="*.args"/>
+                </copy>
               </target>
             </configuration>
           </execution>

@@ -2,7 +2,7 @@
 rem kindling: starts Kindling on Windows. Installed as HOME\bin\kindling.cmd beside HOME\kindling.jar and HOME\lib.
 rem
 rem JAVA_HOME            the Java to use; if it is missing or older than 17, the java on the PATH
-rem KINDLING_JAVA_OPTS   JVM options, separated by blanks, in place of the defaults below
+rem KINDLING_JAVA_OPTS   JVM options, separated by blanks, in place of those in HOME\lib\*.args
 rem
 rem The script "kindling" beside this one explains the options. Windows has no native cryptography, so peers keep the
 rem optimising compiler. No variable here starts with KINDLING_, because the program reads those as settings.
@@ -23,8 +23,11 @@ echo kindling: Java 17 or newer is missing. Install it, such as from https://ado
 exit /b 1
 
 :found
-set "k_jar=%k_home%\kindling.jar"
-if "%~1"=="peer" set "k_jar=%k_home%\lib\kindling-peer-command.jar"
+set k_role=short
+for %%c in (peer tracker) do if "%~1"=="%%c" set k_role=%%c
+for %%c in (demo show compare up network doctor capsule backup lab bench man-pages share-classes) do if "%~1"=="%%c" set k_role=other
+set "k_command=-%~1"
+if "%k_command:~1,1%"=="@" set k_role=other
 
 set k_options=--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:+DisplayVMOutputToStderr
 if %k_major% geq 22 set k_options=%k_options% --enable-native-access=ALL-UNNAMED
@@ -48,17 +51,15 @@ set "k_rest=%k_rest:VMOptionsFile=%"
 set "k_rest=%k_rest:XX:Flags=%"
 set "k_rest=%k_rest: @=%"
 set k_collector=
-if "%k_rest%"=="%k_user%" set k_collector=-XX:+UseSerialGC
+if "%k_rest%"=="%k_user%" set k_collector=serial
 endlocal & set "k_options=%k_options% %k_log%" & set "k_collector=%k_collector%"
 
 if defined KINDLING_JAVA_OPTS goto start
 if not defined k_collector goto start
-set k_options=%k_options% -XX:+IgnoreUnrecognizedVMOptions %k_collector%
-if "%~1"=="tracker" set k_options=%k_options% -Xms16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30
-if "%~1"=="peer" set k_options=%k_options% -Xms16m -XX:NewRatio=4 -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=20 -XX:-ShrinkHeapInSteps -XX:MarkSweepDeadRatio=0 -Dkindling.adaptiveHeap=true
+set k_options=%k_options% "@%k_home%\lib\%k_role%.args" -XX:TrimNativeHeapInterval=0
 
 :start
-"%k_java%" %k_options% %KINDLING_JAVA_OPTS% -cp "%k_jar%" org.kindling.cli.Main %*
+"%k_java%" %k_options% %KINDLING_JAVA_OPTS% -cp "%k_home%\kindling.jar" org.kindling.cli.Main %*
 exit /b %ERRORLEVEL%
 
 rem Sets k_major to the version of k_java, which prints: NAME full version "17.0.1+2". This starts no JVM.

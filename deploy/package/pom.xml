@@ -80,7 +80,7 @@
                 <mkdir dir="${project.build.directory}/image/data"/>
                 <mkdir dir="${project.build.outputDirectory}"/>
                 <copy todir="${kindling.home}">
-                  <fileset dir="${kindling.cli}" includes="kindling.jar,lib/*.jar"/>
+                  <fileset dir="${kindling.cli}" includes="kindling.jar,lib/*.jar,lib/*.args"/>
                   <fileset dir="${kindling.root}" includes="LICENSE"/>
                 </copy>
                 <copy file="kindling" todir="${kindling.home}/bin"/>

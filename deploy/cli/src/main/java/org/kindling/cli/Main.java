@@ -43,17 +43,26 @@ public final class Main {
     /** On Linux, a link to what stdout is connected to. */
     private static final Path STDOUT = Path.of("/proc/self/fd/1");
 
+    static {
+        // No option uses these converters, which picocli would load.
+        System.getProperties().putIfAbsent("picocli.converters.excludes", "java.(sql|time).*");
+        // Picocli would look for Groovy and Jansi, and the search for a missing class opens every jar.
+        System.getProperties().putIfAbsent("picocli.disable.closures", "true");
+        System.getProperties().putIfAbsent("org.fusesource.jansi.Ansi.disable", "true");
+    }
+
     private Main() {}
 
     /** Runs one command line and exits with its exit code. */
     public static void main(String[] args) {
         ShutdownSignal.install();
         Printer.preferUtf8();
-        NativeTls.install();
+        // Installing it loads all security providers of the JDK.
+        if (!isShort(args)) {
+            NativeTls.install();
+        }
         // Netty's events for the flight recorder load it into every process.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-        // No option has one of these types, whose converters picocli would load.
-        System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*");
         int exitCode = run(args);
         ShutdownSignal.stopIfEnding();
         if (System.out.checkError() && exitCode == ExitCode.OK.code() && !isPiped()) {
@@ -62,6 +71,12 @@ public final class Main {
         }
         ShutdownSignal.done(exitCode);
         System.exit(exitCode);
+    }
+
+    /** As in the launchers: help, the version and a misspelt command are short too; a file may name any command. */
+    private static boolean isShort(String[] args) {
+        return args.length == 0
+                || TopCommand.named(args[0]).map(TopCommand::isShort).orElse(!args[0].startsWith("@"));
     }
 
     /**

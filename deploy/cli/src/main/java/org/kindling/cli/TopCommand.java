@@ -55,8 +55,8 @@ enum TopCommand {
     MAN_PAGES,
     SHARE_CLASSES;
 
-    /** In a jar that an installation may leave out. */
-    private static final String BENCH_CLASS = "org.kindling.cli.bench.BenchCommand";
+    /** In the jar kindling-bench, which an installation may leave out. */
+    private static final String BENCH_CLASS = "org.kindling.bench.CommandBench";
 
     static List<TopCommand> installed() {
         return Arrays.stream(values()).filter(TopCommand::isInstalled).toList();
@@ -110,6 +110,15 @@ enum TopCommand {
     /** Whether it runs until it is stopped, and logs its work. */
     boolean isService() {
         return this == PEER || this == TRACKER;
+    }
+
+    /** Whether the launchers start it with {@code short.args}; it opens no links to peers. */
+    boolean isShort() {
+        return switch (this) {
+            case STOP, WALLET, STATUS, PEERS, BLOCK, TX, INVITE, MEMBER, HELP, OPTIONS, COMPLETION, VERSION -> true;
+            case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, NETWORK, DOCTOR, CAPSULE, BACKUP -> false;
+            case LAB, BENCH, MAN_PAGES, SHARE_CLASSES -> false;
+        };
     }
 
     /** Whether it reads the options of the other commands. */

@@ -1,6 +1,5 @@
 package org.kindling.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.SignatureRule;
 import picocli.CommandLine.Command;
@@ -17,17 +16,16 @@ final class VersionCommand implements Runnable {
     @Mixin
     private Printer printer;
 
+    /** The output of {@code --json}. */
+    public record Versions(String version, String java, String signatures) {}
+
     @Override
     public void run() {
         String version = Main.Version.text();
         String java = Runtime.version() + " (" + System.getProperty("java.vendor") + ")";
         String signatures = SignatureRule.best().providerName();
         if (printer.isJson()) {
-            printer.json(JsonNodeFactory.instance
-                    .objectNode()
-                    .put("version", version)
-                    .put("java", java)
-                    .put("signatures", signatures));
+            printer.json(new Versions(version, java, signatures));
             return;
         }
         printer.line("kindling    " + version);

@@ -14,14 +14,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.kindling.localnet.process.GarbageCollector;
-import org.kindling.localnet.process.PeerProcess;
+import org.kindling.localnet.process.JvmOptions;
 import org.kindling.tracker.Patience;
 
 /**
@@ -145,7 +147,7 @@ final class LauncherIT {
 
         assertThat(stop(start(Map.of(), install, "--prefix", prefix))).contains(prefix + "/bin' is not on your PATH");
         Process running = start(Map.of(), program, "peer");
-        String jar = firstLine(running).replaceFirst(".* -cp (.*/kindling-peer-command.jar) .*", "$1");
+        String jar = firstLine(running).replaceFirst(".* -cp (.*/kindling.jar) .*", "$1");
         touchSources();
         stop(start(Map.of(), install, "--prefix", prefix));
 
@@ -228,26 +230,51 @@ final class LauncherIT {
         String launcher = builds().get(0).resolve("bin/kindling").toString();
 
         assertThat(output(start(Map.of(), launcher, "tracker")))
-                .contains(" -XX:SharedArchiveFile=" + archive, " -Xms16m ", " -XX:+UseSerialGC ");
+                .contains(" -XX:SharedArchiveFile=" + archive, argumentFile(JvmOptions.TRACKER));
         assertThat(output(start(Map.of("KINDLING_JAVA_OPTS", "-Xmx1g -Da=*"), launcher, "tracker")))
                 .contains(" -Xmx1g -Da=* -cp ")
-                .doesNotContain("-Xms16m", "-XX:+UseSerialGC");
+                .doesNotContain(".args");
     }
 
     @Test
-    void aPeerHasItsOwnArchiveAndTheOptionsThatCommandsGiveTheirPeers() throws Exception {
+    void everyCommandHasTheOptionsAndTheArchiveOfItsRole() throws Exception {
         runToItsEnd("version");
-        Path peer = Files.createFile(builds().get(0).resolve("classes-17.0.1-peer.jsa"));
-        Path other = Files.createFile(builds().get(0).resolve("classes-17.0.1-other.jsa"));
-        String launcher = builds().get(0).resolve("bin/kindling").toString();
+        Path home = builds().get(0);
+        for (String role : List.of("peer", "tracker", "short")) {
+            Files.createFile(home.resolve("classes-17.0.1-" + role + ".jsa"));
+        }
+        program("jdk/bin/java", "echo \"$*\"");
+        String launcher = home.resolve("bin/kindling").toString();
 
-        assertThat(output(start(Map.of(), launcher, "peer")))
-                .contains(
-                        " -XX:SharedArchiveFile=" + peer,
-                        String.join(" ", PeerProcess.COMPILER_OPTIONS) + " -XX:+UseSerialGC "
-                                + String.join(" ", PeerProcess.MEMORY_OPTIONS) + " -cp ",
-                        "/lib/kindling-peer-command.jar ");
-        assertThat(output(start(Map.of(), launcher, "status"))).contains(" -XX:SharedArchiveFile=" + other);
+        for (TopCommand command : TopCommand.values()) {
+            JvmOptions role = command.isService()
+                    ? JvmOptions.valueOf(command.name())
+                    : command.isShort() ? JvmOptions.SHORT : JvmOptions.OTHER;
+            String archive = (role == JvmOptions.OTHER ? JvmOptions.PEER : role)
+                    .fileName()
+                    .replace(".args", ".jsa");
+
+            String line = output(start(Map.of(), launcher, command.word()));
+
+            assertThat(line).contains(argumentFile(role));
+            assertThat(line.contains("-" + archive + " ")).as(line).isEqualTo(command != TopCommand.SHARE_CLASSES);
+        }
+        assertThat(output(start(Map.of(), launcher, "--help"))).contains(argumentFile(JvmOptions.SHORT));
+        assertThat(output(start(Map.of(), launcher, "@arguments"))).contains(argumentFile(JvmOptions.OTHER));
+    }
+
+    @ParameterizedTest
+    @EnumSource(JvmOptions.class)
+    void theJvmAcceptsEveryArgumentFile(JvmOptions options) throws Exception {
+        Path file = Path.of(JvmOptions.class.getPackageName().replace('.', '/'), options.fileName());
+        Path source = sources().resolve("deploy/localnet/src/main/resources").resolve(file);
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+        assertThat(stop(start(Map.of(), java, "@" + source, "-XX:+PrintVMOptions", "-version")))
+                .contains(options.read().stream()
+                        .filter(option -> option.startsWith("-XX:"))
+                        .map(option -> "'" + option.substring("-XX:".length()) + "'")
+                        .toList());
     }
 
     @ParameterizedTest
@@ -258,10 +285,10 @@ final class LauncherIT {
 
         String command = output(start(Map.of(), launcher, "bench", benchmark));
 
-        assertThat(command.contains(String.join(" ", PeerProcess.COMPILER_OPTIONS)))
+        assertThat(command.contains(argumentFile(JvmOptions.NATIVE)))
                 .as(command)
                 .isEqualTo(isLikeAPeer);
-        assertThat(command).doesNotContain("-Xms16m");
+        assertThat(command).doesNotContain(argumentFile(JvmOptions.PEER));
     }
 
     @Test
@@ -269,7 +296,7 @@ final class LauncherIT {
         runToItsEnd("version");
         program("jdk/bin/java", "case $* in *.NativeCode) exit 1; esac", "echo \"$*\"");
         String launcher = builds().get(0).resolve("bin/kindling").toString();
-        String quickOnly = PeerProcess.COMPILER_OPTIONS.get(0);
+        String quickOnly = argumentFile(JvmOptions.NATIVE);
 
         String afterTrial = output(start(Map.of(), launcher, "peer"));
         Files.createFile(builds().get(0).resolve("classes-17.0.1.native"));
@@ -295,7 +322,9 @@ final class LauncherIT {
         for (String variable : JAVA_VARIABLES) {
             String command = output(start(Map.of(variable, options), launcher, "peer"));
 
-            assertThat(command.contains("-XX:+UseSerialGC")).as(command).isNotEqualTo(isChosen);
+            assertThat(command.contains(argumentFile(JvmOptions.PEER)))
+                    .as(command)
+                    .isNotEqualTo(isChosen);
             assertThat(GarbageCollector.isChosenIn(Map.of(variable, options))).isEqualTo(isChosen);
         }
     }
@@ -325,9 +354,18 @@ final class LauncherIT {
     }
 
     @Test
-    void theLauncherForWindowsGivesAPeerTheSameMemoryOptions() throws IOException {
+    void theLauncherForWindowsGivesCommandsTheSameRoles() throws IOException {
+        String others = Stream.of(TopCommand.values())
+                .filter(command -> !command.isShort() && !command.isService())
+                .map(TopCommand::word)
+                .collect(Collectors.joining(" ", "(", ")"));
+
         assertThat(Files.readString(sources().resolve("deploy/package/kindling.cmd")))
-                .contains(String.join(" ", PeerProcess.MEMORY_OPTIONS).replaceFirst(" -XX:TrimNative\\S+", ""));
+                .contains(others, "\\lib\\%k_role%.args");
+    }
+
+    private String argumentFile(JvmOptions options) throws IOException {
+        return " @" + builds().get(0).resolve("lib").resolve(options.fileName()) + " ";
     }
 
     private void touchSources() throws IOException {
@@ -393,7 +431,7 @@ final class LauncherIT {
                 "echo run >>maven.runs",
                 line,
                 "mkdir -p deploy/cli/target/quick/lib",
-                "touch deploy/cli/target/quick/kindling.jar deploy/cli/target/quick/lib/kindling-peer-command.jar");
+                "touch deploy/cli/target/quick/kindling.jar");
     }
 
     private void program(String name, String... lines) throws IOException {

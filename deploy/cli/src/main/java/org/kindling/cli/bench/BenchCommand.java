@@ -6,7 +6,6 @@ import java.util.List;
 import org.kindling.bench.cpu.LabBench;
 import org.kindling.bench.cpu.SignatureBench;
 import org.kindling.bench.ledger.SyncBench;
-import org.kindling.cli.OptionalCommand;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
@@ -30,7 +29,8 @@ import picocli.CommandLine.Option;
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
             BenchPeerCommands.Stall.class,
-            BenchPeerCommands.Memory.class
+            BenchPeerCommands.Memory.class,
+            BenchCommandsCommand.class
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "  kindling bench lab --peers 1000",
             "  kindling bench tracker --json"
         })
-public final class BenchCommand implements OptionalCommand {
+public final class BenchCommand {
     @Command(
             name = "signatures",
             description = {

@@ -8,6 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code kindling share-classes}: creates the class data sharing (CDS) archives of this installation for this JVM,
- * which later starts use: one for trackers, one for peers, one for all other commands. The launcher names them.
+ * which later starts use: one for trackers, one for peers, one for short commands. The launcher names them.
  */
 @Command(
         name = "share-classes",
@@ -37,11 +39,8 @@ public final class ShareClassesCommand implements Runnable {
     private static final String LIST = "all.classes";
     private static final String NEW_ARCHIVE = "new.jsa";
 
-    /**
-     * Lambdas of the command line. JDK 17 archives no class older than Java 6, such as picocli's, that a lambda refers
-     * to.
-     */
-    private static final String EXCLUDED = "@lambda-proxy org/kindling/cli";
+    /** Starts the line of a lambda, before the class that contains it. */
+    private static final String LAMBDA = "@lambda-proxy ";
 
     /** Marks classes of class loaders other than the JVM's own. */
     private static final String OTHER_LOADER = " source: ";
@@ -70,7 +69,7 @@ public final class ShareClassesCommand implements Runnable {
                 Training.Lists lists = training.run();
                 create(training, "tracker", List.of(lists.tracker()), archives.tracker());
                 create(training, "peer", lists.peers(), archives.peer());
-                create(training, "status", lists.all(), archives.otherCommands());
+                create(training, "status", lists.shortCommands(), archives.shortCommands());
             }
         } catch (IOException e) {
             throw new CommandFailed(
@@ -81,12 +80,12 @@ public final class ShareClassesCommand implements Runnable {
         }
     }
 
-    /** @param command one of those that use the archive; the launcher chooses the class path by it */
+    /** @param command one of those that use the archive */
     private void create(Training training, String command, List<Path> lists, Path archive) throws IOException {
         Set<String> classes = new LinkedHashSet<>();
         for (Path list : lists) {
             Files.readAllLines(list).stream()
-                    .filter(line -> !line.startsWith(EXCLUDED) && !line.contains(OTHER_LOADER))
+                    .filter(line -> !isLambdaWithPicocli(line) && !line.contains(OTHER_LOADER))
                     .map(line -> NUMBER.matcher(line).replaceFirst(""))
                     .forEach(classes::add);
         }
@@ -97,6 +96,29 @@ public final class ShareClassesCommand implements Runnable {
                 List.of("-Xshare:dump", "-XX:SharedClassListFile=" + LIST, "-XX:SharedArchiveFile=" + NEW_ARCHIVE));
         Files.move(folder.resolve(NEW_ARCHIVE), archive, StandardCopyOption.ATOMIC_MOVE);
         new Printer(spec).line("created " + archive);
+    }
+
+    /**
+     * Rationale: JDK 17 cannot link classes older than Java 6, such as picocli's, in an archive, and crashes on a
+     * lambda that needs one.
+     */
+    private static boolean isLambdaWithPicocli(String line) {
+        if (!line.startsWith(LAMBDA + "org/kindling/cli/")) {
+            return false;
+        }
+        String name = line.substring(LAMBDA.length(), line.indexOf(' ', LAMBDA.length()));
+        Class<?> caller = Class.forName(ShareClassesCommand.class.getModule(), name.replace('/', '.'));
+        return line.contains("picocli/")
+                || caller == null
+                || extendsPicocli(caller)
+                || extendsPicocli(caller.getNestHost());
+    }
+
+    private static boolean extendsPicocli(@Nullable Class<?> type) {
+        return type != null
+                && (type.getPackageName().equals("picocli")
+                        || extendsPicocli(type.getSuperclass())
+                        || Stream.of(type.getInterfaces()).anyMatch(ShareClassesCommand::extendsPicocli));
     }
 
     private static String property(String name) {

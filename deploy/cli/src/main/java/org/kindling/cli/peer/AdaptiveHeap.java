@@ -5,8 +5,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Fact;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,12 +18,12 @@ import org.slf4j.LoggerFactory;
 final class AdaptiveHeap {
     private static final Logger LOG = LoggerFactory.getLogger(AdaptiveHeap.class);
 
-    /** Set by the launcher with its other JVM options, so that it is off with those of an operator. */
+    /** Set in {@code peer.args}, so that it is off with those of an operator. */
     private static final String ENABLED = "kindling.adaptiveHeap";
 
     private static final String FREE_MIN = "MinHeapFreeRatio";
     private static final String FREE_MAX = "MaxHeapFreeRatio";
-    /** The launcher starts the JVM with these values. */
+    /** The values in {@code peer.args}. */
     private static final FreePercent IDLE = new FreePercent(15, 20);
 
     /**
@@ -41,15 +39,8 @@ final class AdaptiveHeap {
 
     private static final long INTERVAL_MILLIS = 1_000;
 
-    /** By then a block and its votes are handled. */
-    private static final long COLLECT_AFTER_MILLIS = 300;
-
     private final Vertx vertx;
     private final LoadPhases phases = new LoadPhases();
-    private final AtomicBoolean isCollectionPlanned = new AtomicBoolean();
-    /** Created under load, because its classes take memory. */
-    private @Nullable EarlyCollection earlyCollection;
-
     private volatile FreePercent free = IDLE;
 
     /** Free share of the old generation after a full collection. */
@@ -85,18 +76,7 @@ final class AdaptiveHeap {
     void count(Fact fact) {
         if (fact instanceof Fact.TipChanged tip) {
             phases.applied(tip.transactions());
-            if (!free.equals(IDLE) && isCollectionPlanned.compareAndSet(false, true)) {
-                vertx.setTimer(COLLECT_AFTER_MILLIS, timer -> inBackground(this::collectEarly));
-            }
         }
-    }
-
-    private synchronized void collectEarly() {
-        isCollectionPlanned.set(false);
-        if (earlyCollection == null) {
-            earlyCollection = new EarlyCollection();
-        }
-        earlyCollection.run();
     }
 
     private synchronized void enter(LoadPhases.Phase phase) {

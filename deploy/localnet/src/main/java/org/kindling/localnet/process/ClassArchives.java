@@ -3,24 +3,32 @@ package org.kindling.localnet.process;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The class data sharing (CDS) archives of this installation and JVM; the files need not exist. */
-public record ClassArchives(Path tracker, Path peer, Path otherCommands) {
+/**
+ * The class data sharing (CDS) archives of this installation and JVM; the files need not exist.
+ *
+ * @param prefix the start of their paths
+ */
+public record ClassArchives(String prefix) {
     /** Empty unless the launcher has started this process. */
     public static Optional<ClassArchives> ofLauncher() {
-        return Optional.ofNullable(System.getProperty("kindling.classes"))
-                .map(prefix -> new ClassArchives(
-                        Path.of(prefix + "-tracker.jsa"),
-                        Path.of(prefix + "-peer.jsa"),
-                        Path.of(prefix + "-other.jsa")));
+        return Optional.ofNullable(System.getProperty("kindling.classes")).map(ClassArchives::new);
+    }
+
+    public Path tracker() {
+        return Path.of(prefix + "-tracker.jsa");
+    }
+
+    /** Also for the other commands that are not short; most of them run peers. */
+    public Path peer() {
+        return Path.of(prefix + "-peer.jsa");
+    }
+
+    public Path shortCommands() {
+        return Path.of(prefix + "-short.jsa");
     }
 
     /** A file whose existence tells the launcher that the native cryptography loads in this JVM. */
     public Path nativeMark() {
-        return peer.resolveSibling(String.valueOf(peer.getFileName()).replaceFirst("-peer\\.jsa$", ".native"));
-    }
-
-    /** The class path with which the launcher starts peers; their archive works with no other. */
-    public Path peerJar() {
-        return peer.resolveSibling("lib").resolve("kindling-peer-command.jar");
+        return Path.of(prefix + ".native");
     }
 }

@@ -1,5 +1,6 @@
 package org.kindling.localnet.process;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -15,7 +16,14 @@ public final class GarbageCollector {
 
     /** The options for a JVM that inherits the environment of this one. */
     public static List<String> options() {
-        return isChosenIn(System.getenv()) ? List.of() : List.of("-XX:+UseSerialGC");
+        return isChosenIn(System.getenv()) ? List.of() : JvmOptions.OTHER.read();
+    }
+
+    /** Whether the environment or the command line of this JVM chooses another collector. */
+    static boolean isChosenForThisJvm() {
+        List<String> arguments = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        return isChosenIn(System.getenv())
+                || CHOICE.matcher(String.join(" ", arguments)).find();
     }
 
     /** Whether the variables that every JVM reads choose another collector. */

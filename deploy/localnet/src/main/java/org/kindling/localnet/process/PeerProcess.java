@@ -14,23 +14,7 @@ import java.util.concurrent.TimeUnit;
 public record PeerProcess(Process process) {
     private static final long EXIT_TIMEOUT_SECONDS = 15;
     /** The launcher's options for a peer where the cryptography is native code (decision 19). */
-    public static final List<String> COMPILER_OPTIONS = List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:CICompilerCount=1",
-            "-XX:-UseDynamicNumberOfCompilerThreads",
-            "-XX:Tier3MinInvocationThreshold=2",
-            "-XX:Tier3CompileThreshold=1000");
-
-    /** The launcher's options for the memory of a peer (decision 19). */
-    public static final List<String> MEMORY_OPTIONS = List.of(
-            "-Xms16m",
-            "-XX:NewRatio=4",
-            "-XX:MinHeapFreeRatio=15",
-            "-XX:MaxHeapFreeRatio=20",
-            "-XX:-ShrinkHeapInSteps",
-            "-XX:MarkSweepDeadRatio=0",
-            "-XX:TrimNativeHeapInterval=5000",
-            "-Dkindling.adaptiveHeap=true");
+    public static final List<String> COMPILER_OPTIONS = JvmOptions.NATIVE.read();
 
     /**
      * Starts {@code kindling} with these arguments and the options of this JVM. Its output goes to {@code peer.log} in
@@ -41,20 +25,18 @@ public record PeerProcess(Process process) {
     public static PeerProcess start(String mainClass, Path folder, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-Xmx256m"));
+        command.add("-Xmx256m");
         // As in the launcher, the options of an operator replace the defaults, with which they could conflict.
         if (System.getenv("KINDLING_JAVA_OPTS") == null) {
-            command.addAll(GarbageCollector.isChosenIn(System.getenv()) ? List.of() : MEMORY_OPTIONS);
+            command.addAll(GarbageCollector.isChosenForThisJvm() ? List.of() : JvmOptions.PEER.read());
             command.addAll(NativeCode.loads() ? COMPILER_OPTIONS : List.of());
         }
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(ClassArchives.ofLauncher()
-                .filter(archives -> Files.isReadable(archives.peer()))
-                .map(archives -> List.of(
-                        "-XX:SharedArchiveFile=" + archives.peer(),
-                        "-cp",
-                        archives.peerJar().toString()))
-                .orElse(List.of("-cp", System.getProperty("java.class.path"))));
+        ClassArchives.ofLauncher()
+                .map(ClassArchives::peer)
+                .filter(Files::isReadable)
+                .ifPresent(archive -> command.add("-XX:SharedArchiveFile=" + archive));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.add(mainClass);
         command.addAll(arguments);
         File log = folder.resolve("peer.log").toFile();

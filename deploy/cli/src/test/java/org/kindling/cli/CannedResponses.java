@@ -1,16 +1,25 @@
 package org.kindling.cli;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.kindling.api.json.Json;
+import org.kindling.api.ledger.SubmitRequest;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.LedgerReader;
 
 /** An HTTP server with fixed responses by path, which imitates a peer in a rare state. */
 public final class CannedResponses implements AutoCloseable {
+    /** Stands for the id of the submitted transaction in the answer to it. */
+    static final String SUBMITTED_ID = "SUBMITTED_ID";
+
     private final HttpServer server;
     private final AtomicInteger submissions = new AtomicInteger();
 
@@ -29,13 +38,25 @@ public final class CannedResponses implements AutoCloseable {
                     return;
                 }
             }
-            byte[] answer = text.getBytes(StandardCharsets.UTF_8);
+            String filled = text.contains(SUBMITTED_ID) ? text.replace(SUBMITTED_ID, submittedId(exchange)) : text;
+            byte[] answer = filled.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             try (OutputStream body = exchange.getResponseBody()) {
                 body.write(answer);
             }
         }));
         server.start();
+    }
+
+    private static String submittedId(HttpExchange exchange) throws IOException {
+        SubmitRequest request = Json.read(exchange.getRequestBody().readAllBytes(), SubmitRequest.class);
+        try {
+            return LedgerReader.transaction(Base64.getDecoder().decode(request.transaction()))
+                    .id()
+                    .hex();
+        } catch (MalformedException e) {
+            throw new IOException(e);
+        }
     }
 
     public String url() {

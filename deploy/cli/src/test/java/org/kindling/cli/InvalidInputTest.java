@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
@@ -127,7 +128,8 @@ final class InvalidInputTest {
 
     @Test
     void misspeltWalletAddressIsRejected() throws Exception {
-        try (CannedResponses peer = new CannedResponses(Map.of("/v1/network", "{\"addressPrefix\":\"kd\"}"))) {
+        try (CannedResponses peer = new CannedResponses(
+                Map.of("/v1/network", SampleJson.text("{'addressPrefix':'kd'}", NetworkAnswer.class)))) {
             assertThat(usageError("wallet balance kd1zzz --api " + peer.url()).err())
                     .contains("kd1zzz");
             assertThat(usageError("wallet history kd1zzz --api " + peer.url()).err())

@@ -15,6 +15,11 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.chain.FinalityAnswer;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
@@ -24,8 +29,8 @@ final class PaymentIT {
     private static final String ID = "ab".repeat(32);
     private static final String DROPPED = "{\"id\":\"" + ID
             + "\",\"status\":\"dropped\",\"reason\":\"its nonce was used by another\"," + "\"fault\":\"nonce-used\"}";
-    private static final String AVAILABLE =
-            "{\"id\":\"" + ID + "\",\"status\":\"available\",\"height\":7,\"depth\":3,\"backing\":0.25}";
+    private static final String AVAILABLE = "{\"id\":\"" + ID + "\",\"block\":\"" + ID
+            + "\",\"status\":\"available\",\"height\":7,\"depth\":3,\"backing\":0.25}";
     private static final String PENDING = "{\"id\":\"" + ID + "\",\"status\":\"pending\"}";
 
     @TempDir
@@ -235,16 +240,18 @@ final class PaymentIT {
 
     private static CannedResponses peer(String transaction, int links, String finality, int lost) throws Exception {
         Map<String, String> answers = new LinkedHashMap<>();
+        answers.put("/v1/network", SampleJson.text("{'addressPrefix':'kd','feePerKibMin':1}", NetworkAnswer.class));
         answers.put(
-                "/v1/network",
-                "{\"id\":\"" + "0".repeat(64) + "\",\"addressPrefix\":\"kd\",\"branch\":0,\"feePerKibMin\":1}");
-        answers.put("/v1/finality", "{\"state\":\"" + finality + "\",\"words\":\"it is " + finality + "\"}");
-        answers.put("/v1/accounts/", "{\"nextNonce\":0}");
-        answers.put("/v1/head", "{\"height\":7}");
+                "/v1/finality",
+                SampleJson.text("{'state':'" + finality + "','words':'it is " + finality + "'}", FinalityAnswer.class));
+        answers.put("/v1/accounts/", SampleJson.text("{}", AccountAnswer.class));
+        answers.put("/v1/head", SampleJson.text("{'height':7}", HeadAnswer.class));
         answers.put(
                 "/v1/status",
-                "{\"links\":" + links + ",\"sync\":{\"caughtUp\":true},\"discovery\":{\"known\":3,\"sources\":[]}}");
-        answers.put("/v1/txs", "{\"id\":\"" + ID + "\",\"level\":\"logged\"}");
+                SampleJson.text(
+                        "{'links':" + links + ",'sync':{'caughtUp':true},'discovery':{'known':3}}",
+                        StatusAnswer.class));
+        answers.put("/v1/txs", "{\"id\":\"" + CannedResponses.SUBMITTED_ID + "\",\"level\":\"logged\"}");
         answers.put("/v1/txs/", transaction);
         return new CannedResponses(answers, lost);
     }

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.BlockAnswer;
+import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.ledger.Address;
@@ -16,13 +19,19 @@ import org.kindling.protocol.ledger.Address;
 final class WalletHistoryTest {
     private static final String ALICE =
             Address.of(DevKeys.key("any", 1).publicKey()).text("kd");
-    private static final String NETWORK = "{\"addressPrefix\":\"kd\"}";
+    private static final String NETWORK = SampleJson.text("{'addressPrefix':'kd'}", NetworkAnswer.class);
     private static final String HISTORY = "/v1/accounts/" + ALICE + "/history";
-    private static final String LINES = "{\"lines\":["
-            + "{\"height\":7,\"time\":\"2026-01-31T18:30:00Z\",\"block\":\"b7\",\"kind\":\"transaction\",\"id\":\"t7\","
-            + "\"sent\":12,\"received\":0,\"to\":[\"kd1bob\",\"kd1carol\"]},"
-            + "{\"height\":6,\"time\":\"2026-01-30T18:30:00Z\",\"block\":\"-6\",\"kind\":\"=1+1\",\"id\":\"@a,\\\"b\\\"\","
-            + "\"sent\":0,\"received\":5,\"from\":\"+kd1bob\",\"reference\":\"=HYPERLINK(\\\"x\\\")\"}]}";
+    private static final String NO_ID = "0".repeat(64);
+    private static final String BLOCK = "b7".repeat(32);
+    private static final String ID = "a7".repeat(32);
+    private static final String LINES = lines("{'height':7,'time':'2026-01-31T18:30:00Z','block':'" + BLOCK
+            + "','kind':'transaction','id':'" + ID + "','sent':12,'to':['kd1bob','kd1carol']},"
+            + "{'height':6,'time':'2026-01-30T18:30:00Z','kind':'=1+1','received':5,'from':'+kd1bob',"
+            + "'to':['@a,b'],'reference':'=HYPERLINK(\\'x\\')'}");
+
+    private static String lines(String lines) {
+        return SampleJson.text("{'lines':[" + lines + "]}", HistoryAnswer.class);
+    }
 
     private static CommandOutput history(String... options) throws Exception {
         return historyOf(ALICE, options);
@@ -46,8 +55,9 @@ final class WalletHistoryTest {
         assertThat(history("--csv").out().lines())
                 .containsExactly(
                         "height,kind,received,sent,id,block,time,from,to,reference",
-                        "7,transaction,0,12,t7,b7,2026-01-31T18:30:00Z,,kd1bob kd1carol,",
-                        "6,'=1+1,5,0,\"'@a,\"\"b\"\"\",-6,2026-01-30T18:30:00Z,'+kd1bob,,\"'=HYPERLINK(\"\"x\"\")\"");
+                        "7,transaction,0,12," + ID + "," + BLOCK + ",2026-01-31T18:30:00Z,,kd1bob kd1carol,",
+                        "6,unknown,5,0," + NO_ID + "," + NO_ID
+                                + ",2026-01-30T18:30:00Z,'+kd1bob,\"'@a,b\",\"'=HYPERLINK(\"\"x\"\")\"");
     }
 
     @Test
@@ -63,7 +73,7 @@ final class WalletHistoryTest {
         assertThat(history().out().lines().map(line -> line.replaceAll(" {2,}", "|")))
                 .startsWith(
                         "height|time|kind|received|sent|from/to|id|reference",
-                        "7|2026-01-31T18:30:00Z|transaction|0|-12|kd1bob and 1 more|t7|");
+                        "7|2026-01-31T18:30:00Z|transaction|0|-12|kd1bob and 1 more|" + ID + "|");
     }
 
     @Test
@@ -84,8 +94,7 @@ final class WalletHistoryTest {
 
     @Test
     void textFromAPeerIsHarmlessInEveryFormat() throws Exception {
-        String lines =
-                "{\"lines\":[{\"height\":1,\"time\":\"t\",\"reference\":\"a\\u001b[2J\\u009b\\u202e\\nb;=c\\u200dd\"}]}";
+        String lines = lines("{'time':'2026-01-31T18:30:00Z','reference':'a\\u001b[2J\\u009b\\u202e\\nb;=c\\u200dd'}");
         Map<String, String> responses = Map.of("/v1/network", NETWORK, HISTORY, lines);
 
         assertThat(from(responses, ALICE).out()).contains("a?[2J???b;=c\u200dd");
@@ -98,18 +107,22 @@ final class WalletHistoryTest {
         Map<String, String> responses = new HashMap<>(Map.of("/v1/network", NETWORK));
         List<String> lines = new ArrayList<>();
         for (int day = 5; day >= 1; day--) {
-            responses.put("/v1/blocks/b" + day, "{\"time\":\"2026-01-0" + day + "T12:00:00Z\"}");
-            lines.add("{\"height\":%d,\"block\":\"b%d\",\"kind\":\"%s\"}"
-                    .formatted(day, day, day == 3 ? "reward" : "transaction"));
+            String block = Integer.toString(day).repeat(64);
+            responses.put(
+                    "/v1/blocks/" + block,
+                    SampleJson.text("{'time':'2026-01-0" + day + "T12:00:00Z'}", BlockAnswer.class));
+            lines.add("{'height':" + day + ",'block':'" + block + "','kind':'" + (day == 3 ? "reward" : "transaction")
+                    + "'}");
         }
-        responses.put(HISTORY, "{\"lines\":" + lines + "}");
+        responses.put(HISTORY, lines(String.join(",", lines)));
 
         CommandOutput output =
                 from(responses, ALICE, "--csv", "--kind=transaction", "--since=2026-01-02", "--until=2026-01-04");
 
         assertThat(output.out().lines().skip(1))
                 .containsExactly(
-                        "4,transaction,,,,b4,2026-01-04T12:00:00Z,,,", "2,transaction,,,,b2,2026-01-02T12:00:00Z,,,");
+                        "4,transaction,0,0," + NO_ID + "," + "4".repeat(64) + ",2026-01-04T12:00:00Z,,,",
+                        "2,transaction,0,0," + NO_ID + "," + "2".repeat(64) + ",2026-01-02T12:00:00Z,,,");
         assertThat(output.err()).contains("too old to tell senders, recipients and references");
     }
 }

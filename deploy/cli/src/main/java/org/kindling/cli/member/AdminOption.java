@@ -1,7 +1,5 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,17 +9,21 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.member.RoleName;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.client.PeerClient;
+import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
-import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Recovery;
-import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,20 +62,17 @@ final class AdminOption {
     }
 
     private static boolean isAdmin(PublicKey key, PeerOption peer) {
-        return peer.ask(client -> client.read("/v1/members/" + key.hex()))
-                .path("role")
-                .asText()
-                .equals(MemberRole.ADMIN.word());
+        return peer.answer(PeerRoutes.MEMBER.at(key.hex())).value().role() == RoleName.ADMIN;
     }
 
-    static JsonNode requireMembers(PeerOption peer) {
-        JsonNode rules = peer.ask(client -> client.read("/v1/network")).path("membership");
-        if (rules.path("access").asText("open").equals("open")) {
+    static NetworkAnswer requireMembers(PeerOption peer) {
+        NetworkAnswer network = peer.query(PeerClient::network);
+        if (!Memberships.hasMembers(network)) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "this network is open: everyone may join with a capsule, which 'kindling capsule' creates");
         }
-        return rules;
+        return network;
     }
 
     /**
@@ -102,9 +101,7 @@ final class AdminOption {
 
     /** Runs an action while no other command signs a transaction with the first key, which sends the decisions. */
     <T> T exclusively(Supplier<T> action) {
-        Path sender = files.get(0);
-        return WalletFile.exclusively(
-                Files.isDirectory(sender) ? NodeKeyFile.in(sender).path() : sender, action);
+        return WalletFile.exclusively(NodeKey.file(files.get(0)), action);
     }
 
     /** The option as it was given, for commands in messages. */

@@ -1,13 +1,14 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.kindling.api.member.MemberAnswer;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.peer.boundary.Forecast;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -52,8 +53,8 @@ record Effects(Roster roster, Prediction prediction) {
     /** For an invitation of so many validators. */
     String ofInvitation(int uses) {
         int count = prediction.validators().size() - 1 + uses;
-        List<JsonNode> absent = prediction.absent().stream()
-                .filter(entry -> !Roster.key(entry.path("key")).equals(prediction.key()))
+        List<MemberAnswer> absent = prediction.absent().stream()
+                .filter(entry -> !entry.key().equals(prediction.key()))
                 .toList();
         return (uses == 1 ? "then " : "once all have joined, ") + quorum(count) + absences(absent);
     }
@@ -68,10 +69,10 @@ record Effects(Roster roster, Prediction prediction) {
             return "this makes " + label + " " + noun(prediction.role().get()) + was;
         }
         if (before.isPresent()) {
-            boolean isInLabel = roster.entry(key)
-                    .path("origin")
-                    .asText()
-                    .equals("founding-" + before.get().word());
+            boolean isInLabel = roster.origin(key)
+                    .filter(origin ->
+                            Slug.of(origin).equals("founding-" + before.get().word()))
+                    .isPresent();
             return "this removes " + label + (isInLabel ? "" : ", " + noun(before.get()));
         }
         int admitted = roster.admittedBy(key).size();
@@ -87,13 +88,13 @@ record Effects(Roster roster, Prediction prediction) {
             return List.of("then no validator remains");
         }
         String quorum = "then " + quorum(after.size()) + absences(prediction.absent());
-        boolean isAbsent = prediction.absent().stream()
-                .anyMatch(entry -> Roster.key(entry.path("key")).equals(prediction.key()));
+        boolean isAbsent =
+                prediction.absent().stream().anyMatch(entry -> entry.key().equals(prediction.key()));
         if (after.contains(prediction.key()) || isAbsent) {
             return List.of(quorum);
         }
-        JsonNode member = prediction.member();
-        PublicKey machine = member.has("carrier") ? Roster.key(member.path("carrier")) : prediction.key();
+        PublicKey machine =
+                prediction.presence().flatMap(MemberAnswer.Presence::carrier).orElse(prediction.key());
         return List.of(
                 quorum,
                 "the peer of " + roster.label(machine) + " must keep running until the change is final; until then"
@@ -104,13 +105,13 @@ record Effects(Roster roster, Prediction prediction) {
         return Forecast.needed(validators) + " of " + Count.of(validators, "validator") + " must run";
     }
 
-    private String absences(List<JsonNode> absent) {
+    private String absences(List<MemberAnswer> absent) {
         return absent.stream().map(entry -> "; " + absence(entry)).collect(Collectors.joining());
     }
 
-    private String absence(JsonNode entry) {
-        String label = roster.label(Roster.key(entry.path("key")));
-        if (!entry.path("contact").asText().equals("not-linked")) {
+    private String absence(MemberAnswer entry) {
+        String label = roster.label(entry.key());
+        if (!Roster.hasContact(entry, MemberAnswer.Contact.NOT_LINKED)) {
             return label + " is linked but does not vote";
         }
         return label
@@ -129,10 +130,9 @@ record Effects(Roster roster, Prediction prediction) {
 
     /** A warning if the invitation with which the member joined would admit it again under a new key. */
     Optional<String> openInvitation() {
-        JsonNode key = roster.entry(prediction.key()).path("invitation");
-        return Optional.of(key)
-                .filter(JsonNode::isTextual)
-                .flatMap(hex -> roster.invitation(Roster.key(hex)))
+        return roster.provenance(prediction.key())
+                .invitation()
+                .flatMap(roster::invitation)
                 .filter(invitation -> roster.state(invitation) == KnownInvitation.State.OPEN)
                 .map(invitation -> "its invitation still admits " + Count.of(roster.usesLeft(invitation), "more member")
                         + ", also this one with a new data directory; to withdraw it: kindling member revoke "

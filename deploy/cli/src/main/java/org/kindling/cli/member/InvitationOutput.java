@@ -1,6 +1,5 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -8,6 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.Answer;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.member.ForecastAnswer;
+import org.kindling.api.member.MembersAnswer;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -33,6 +36,13 @@ final class InvitationOutput {
             paramLabel = "FILE",
             description = "Write the invitation to this new file instead, readable by its owner only.")
     private @Nullable Path save;
+
+    private record Result(
+            @JsonInline MembersAnswer.Invitation invitation,
+            String capsule,
+            int missingApprovals,
+            long secondsLeft,
+            Optional<Answer<ForecastAnswer>> forecast) {}
 
     /** Rejects an impossible combination before anything is signed. */
     void check(Printer printer) {
@@ -62,14 +72,9 @@ final class InvitationOutput {
         }
         peer.folder().map(InvitationRecords::in).ifPresent(records -> record(invitation, records, printer));
         if (printer.isJson()) {
-            ObjectNode shape = invitation
-                    .json()
-                    .put("capsule", text)
-                    .put("missingApprovals", missing)
-                    .put("secondsLeft", left.toSeconds());
-            prediction.ifPresent(known ->
-                    shape.set("forecast", known.json().deepCopy().without(List.of("objection", "canBeForced"))));
-            printer.json(shape);
+            Optional<Answer<ForecastAnswer>> forecast =
+                    prediction.map(known -> known.answer().without(List.of("objection", "canBeForced")));
+            printer.json(new Result(invitation.json(), text, missing, left.toSeconds(), forecast));
         } else if (save == null) {
             printer.line(text);
         }

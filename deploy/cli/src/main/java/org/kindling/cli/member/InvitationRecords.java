@@ -1,7 +1,5 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,6 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.member.MembersAnswer;
 import org.kindling.cli.support.NewFile;
 import org.kindling.files.FileAccess;
 import org.kindling.files.TextFile;
@@ -23,7 +24,6 @@ import org.kindling.files.TextFile;
  * same time lose none, and a line that a crash has cut is skipped.
  */
 record InvitationRecords(Path file) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** About 50,000 invitations. */
     private static final int BYTES_MAX = 16 << 20;
@@ -48,8 +48,8 @@ record InvitationRecords(Path file) {
 
     static Optional<KnownInvitation> parse(String line) {
         try {
-            return KnownInvitation.of(JSON.readTree(line));
-        } catch (JsonProcessingException cut) {
+            return KnownInvitation.of(Json.read(line, MembersAnswer.Invitation.class));
+        } catch (MalformedJsonException cut) {
             return Optional.empty();
         }
     }
@@ -62,7 +62,7 @@ record InvitationRecords(Path file) {
                 StandardOpenOption.APPEND,
                 LinkOption.NOFOLLOW_LINKS)) {
             // The line break comes first, so that it also ends a line that was cut.
-            ByteBuffer line = StandardCharsets.UTF_8.encode("\n" + invitation.json());
+            ByteBuffer line = StandardCharsets.UTF_8.encode("\n" + Json.write(invitation.json()));
             while (line.hasRemaining()) {
                 channel.write(line);
             }

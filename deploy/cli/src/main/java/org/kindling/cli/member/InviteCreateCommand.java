@@ -1,10 +1,10 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import org.kindling.api.PeerRoutes;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -12,7 +12,8 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.peer.shell.disk.store.SpecFile;
+import org.kindling.client.PeerClient;
+import org.kindling.files.SpecFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
@@ -115,10 +116,10 @@ final class InviteCreateCommand implements Runnable {
     }
 
     private Grant.Content content(NetworkSpec spec, KeyPair invitation, Duration lifetime) {
-        JsonNode head = peer.ask(client -> client.read("/v1/head"));
+        long height = peer.query(PeerClient::head).height();
         long blocks = 1 + lifetime.toMillis() / spec.blockIntervalMillis();
         try {
-            Height last = Height.of(head.path("height").asLong() + blocks);
+            Height last = Height.of(height + blocks);
             return new Grant.Content(spec.id(), invitation.publicKey(), role, uses, last, MemberName.stored(name));
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "--name: " + e.getMessage(), e);
@@ -126,8 +127,7 @@ final class InviteCreateCommand implements Runnable {
     }
 
     private Capsule capsule() {
-        String text =
-                peer.ask(client -> client.read("/v1/capsule")).path("capsule").asText();
+        String text = peer.read(PeerRoutes.CAPSULE).capsule();
         try {
             return Capsule.parse(text);
         } catch (MalformedException e) {

@@ -1,9 +1,8 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.member.MembersAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
@@ -38,6 +37,14 @@ final class InviteListCommand implements Runnable {
     @Option(names = "--all", description = "Also list invitations that are used up, expired or withdrawn.")
     private boolean areAllListed;
 
+    private record Result(boolean isComplete, List<Listed> invitations) {}
+
+    private record Listed(
+            @JsonInline MembersAnswer.Invitation invitation,
+            KnownInvitation.State state,
+            int admitted,
+            long secondsLeft) {}
+
     @Override
     public void run() {
         Roster roster = Roster.of(peer, printer);
@@ -50,10 +57,9 @@ final class InviteListCommand implements Runnable {
                 .filter(invitation -> areAllListed || roster.state(invitation).isPending())
                 .toList();
         if (printer.isJson()) {
-            ObjectNode answer = JsonNodeFactory.instance.objectNode().put("isComplete", roster.isComplete());
-            ArrayNode shapes = answer.putArray("invitations");
-            listed.forEach(invitation -> shapes.add(json(roster, invitation)));
-            printer.json(answer);
+            printer.json(new Result(
+                    roster.isComplete(),
+                    listed.stream().map(invitation -> json(roster, invitation)).toList()));
             return;
         }
         printer.table(
@@ -63,12 +69,12 @@ final class InviteListCommand implements Runnable {
                 + " or approved with " + (peer.folder().isPresent() ? "this data directory" : "--data DIR"));
     }
 
-    private static ObjectNode json(Roster roster, KnownInvitation invitation) {
-        return invitation
-                .json()
-                .put("state", Slug.of(roster.state(invitation)))
-                .put("admitted", roster.admittedBy(invitation.key()).size())
-                .put("secondsLeft", roster.timeLeft(invitation).toSeconds());
+    private static Listed json(Roster roster, KnownInvitation invitation) {
+        return new Listed(
+                invitation.json(),
+                roster.state(invitation),
+                roster.admittedBy(invitation.key()).size(),
+                roster.timeLeft(invitation).toSeconds());
     }
 
     private static List<String> row(Roster roster, KnownInvitation invitation) {

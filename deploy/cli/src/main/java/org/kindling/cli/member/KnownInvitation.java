@@ -1,12 +1,9 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.member.RoleName;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.membership.Grant;
@@ -48,35 +45,21 @@ record KnownInvitation(
                 grant.approvals().stream().map(Recovery.Approval::operator).toList());
     }
 
-    /** Reads an element of {@code invitations} in {@code /v1/members}, or {@link #json}; empty if it is neither. */
-    static Optional<KnownInvitation> of(JsonNode shape) {
-        try {
-            List<PublicKey> approvedBy = new ArrayList<>();
-            shape.path("approvedBy").forEach(key -> approvedBy.add(PublicKey.fromHex(key.asText())));
-            PublicKey key = PublicKey.fromHex(shape.path("invitation").asText());
-            return RoleConverter.of(shape.path("role").asText())
-                    .map(role -> new KnownInvitation(
-                            key,
-                            role,
-                            shape.path("uses").asInt(),
-                            shape.path("lastHeight").asLong(),
-                            MemberName.shown(shape.path("name").asText()),
-                            approvedBy));
-        } catch (IllegalArgumentException notAKey) {
-            return Optional.empty();
-        }
+    /** Empty if it has no role that this release knows. */
+    static Optional<KnownInvitation> of(MembersAnswer.Invitation used) {
+        return used.role()
+                .role()
+                .map(role -> new KnownInvitation(
+                        used.invitation(),
+                        role,
+                        (int) Math.max(0, Math.min(Integer.MAX_VALUE, used.uses())),
+                        used.lastHeight(),
+                        MemberName.shown(used.name()),
+                        used.approvedBy()));
     }
 
-    ObjectNode json() {
-        ObjectNode shape = JsonNodeFactory.instance
-                .objectNode()
-                .put("invitation", key.hex())
-                .put("role", role.word())
-                .put("uses", uses)
-                .put("lastHeight", lastHeight)
-                .put("name", name);
-        ArrayNode approvals = shape.putArray("approvedBy");
-        approvedBy.forEach(admin -> approvals.add(admin.hex()));
-        return shape;
+    /** As the API has it. */
+    MembersAnswer.Invitation json() {
+        return new MembersAnswer.Invitation(key, RoleName.of(role), uses, lastHeight, name, approvedBy);
     }
 }

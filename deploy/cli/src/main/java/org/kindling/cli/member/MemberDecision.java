@@ -1,11 +1,12 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.kindling.api.json.Answer;
+import org.kindling.api.member.ForecastAnswer;
+import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
@@ -15,17 +16,17 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.MailedText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.cli.wallet.FeeOption;
-import org.kindling.cli.wallet.TransactionSender;
+import org.kindling.cli.transaction.FeeOption;
+import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Forecast.Objection;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
-import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipCodec;
@@ -67,9 +68,40 @@ final class MemberDecision {
     /**
      * The result of a command.
      *
+     * @param decision as text; empty if nothing was signed
      * @param id of the transaction; empty if none was submitted
      */
-    private record Outcome(Prediction prediction, ObjectNode shape, Optional<String> id) {}
+    private record Outcome(
+            Prediction prediction,
+            Optional<String> decision,
+            int missingApprovals,
+            boolean isRepeated,
+            Optional<Hash> id) {
+        static Outcome unsigned(Prediction prediction) {
+            return new Outcome(prediction, Optional.empty(), 0, false, Optional.empty());
+        }
+
+        Output output() {
+            return new Output(
+                    prediction.key(),
+                    RoleName.of(prediction.role()),
+                    prediction.isOfPeer() ? Optional.of(prediction.answer()) : Optional.empty(),
+                    decision,
+                    missingApprovals > 0 ? Optional.of(missingApprovals) : Optional.empty(),
+                    isRepeated ? Optional.of(true) : Optional.empty(),
+                    id);
+        }
+    }
+
+    /** The output of {@code --json}. */
+    private record Output(
+            PublicKey member,
+            RoleName role,
+            Optional<Answer<ForecastAnswer>> forecast,
+            Optional<String> decision,
+            Optional<Integer> missingApprovals,
+            Optional<Boolean> alreadyWaiting,
+            Optional<Hash> id) {}
 
     /**
      * @param member as the user names it
@@ -124,42 +156,33 @@ final class MemberDecision {
 
     private Outcome submit(
             Roster roster, Prediction prediction, MemberChange.Content content, List<Recovery.Approval> earlier) {
-        ObjectNode shape = JsonNodeFactory.instance
-                .objectNode()
-                .put("member", content.member().hex())
-                .put("role", content.role().map(MemberRole::word).orElse("none"));
-        if (prediction.isOfPeer()) {
-            shape.set("forecast", prediction.json());
-        }
-        Optional<Outcome> repeated =
-                prediction.is(Objection.ALREADY_WAITING) ? repeated(prediction, shape) : Optional.empty();
+        Optional<Outcome> repeated = prediction.is(Objection.ALREADY_WAITING) ? repeated(prediction) : Optional.empty();
         if (repeated.isPresent()) {
             return repeated.get();
         }
-        check(roster, prediction, content, shape);
+        check(roster, prediction, content);
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
-            return new Outcome(prediction, shape, Optional.empty());
+            return Outcome.unsigned(prediction);
         }
         MemberChange change = new MemberChange(content, admin.approvals(earlier, peer, content::sign));
-        shape.put("decision", text(change));
+        Optional<String> decision = Optional.of(text(change));
         int missing = AdminOption.missing(
                 roster, prediction.isCritical(), change.approvals().size());
         if (missing > 0) {
             printer.message("nothing was changed yet: " + Count.of(missing, "more administrator")
                     + " must approve this with: kindling member approve TEXT --admin-key FILE --data DIR");
-            return new Outcome(prediction, shape.put("missingApprovals", missing), Optional.empty());
+            return new Outcome(prediction, decision, missing, /* isRepeated= */ false, Optional.empty());
         }
         KeyPair sender = admin.keys(peer).get(0);
-        Transaction transaction =
-                peer.ask(client -> price.sign(price.next(client, sender), new Payload.ChangeMember(change)));
-        TransactionSender.send(transaction, peer, token);
+        Hash id = price.send(sender, new Payload.ChangeMember(change), peer, token)
+                .id();
         printer.message("logged by the peer; takes effect with the next block");
-        return new Outcome(prediction, shape, Optional.of(transaction.id().hex()));
+        return new Outcome(prediction, decision, 0, /* isRepeated= */ false, Optional.of(id));
     }
 
     /** The decision that waits for a block, as if this command had submitted it. */
-    private Optional<Outcome> repeated(Prediction prediction, ObjectNode shape) {
+    private Optional<Outcome> repeated(Prediction prediction) {
         Optional<Roster.Waiting> same = Roster.of(peer, printer).waiting().stream()
                 .filter(other ->
                         other.member().equals(prediction.key()) && other.role().equals(prediction.role()))
@@ -167,14 +190,13 @@ final class MemberDecision {
         return same.map(decision -> {
             printer.message("this decision already waits for a block, so no second one was signed; blocks are made only"
                     + " while a validator runs");
-            shape.put("decision", text(Base64.getDecoder().decode(decision.encoded())))
-                    .put("alreadyWaiting", true);
-            return new Outcome(prediction, shape, Optional.of(decision.id()));
+            String text = text(Base64.getDecoder().decode(decision.encoded()));
+            return new Outcome(prediction, Optional.of(text), 0, /* isRepeated= */ true, Optional.of(decision.id()));
         });
     }
 
     /** States the effect, and fails if there is an objection that {@code --force} does not override. */
-    private void check(Roster roster, Prediction prediction, MemberChange.Content content, ObjectNode shape) {
+    private void check(Roster roster, Prediction prediction, MemberChange.Content content) {
         String options = admin.asTyped()
                 + peer.folder().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
         Objections objections = new Objections(roster, prediction, options);
@@ -188,44 +210,43 @@ final class MemberDecision {
             printer.message("warning: " + objection.get() + "; --force overrides this");
         } else if (objection.isPresent()) {
             if (isDryRun && printer.isJson()) {
-                printer.json(shape);
+                printer.json(Outcome.unsigned(prediction).output());
             }
             throw objections.refusal(objection.get());
         }
     }
 
     private boolean isOwnPeer(Prediction prediction) {
-        String node = peer.ask(client -> client.read("/v1/status")).path("node").asText();
-        return NodeId.of(prediction.key()).hex().equals(node);
+        return NodeId.of(prediction.key()).equals(peer.query(PeerClient::status).node());
     }
 
     /** Waits if asked to. The id is printed also if that fails, because the decision was submitted. */
     private void finish(Roster roster, Outcome outcome) {
         if (outcome.id().isEmpty()) {
-            if (printer.isJson() || outcome.shape().has("decision")) {
-                printer.result(outcome.shape(), outcome.shape().path("decision").asText());
+            if (printer.isJson() || outcome.decision().isPresent()) {
+                printer.result(outcome.output(), outcome.decision().orElse(""));
             }
             return;
         }
-        String id = outcome.id().get();
+        Hash id = outcome.id().get();
         try {
             if (!isDryRun) {
                 requireVisible(roster, outcome.prediction(), id);
                 waiting.untilReported(id, peer, printer);
             }
         } finally {
-            printer.result(outcome.shape().put("id", id), id);
+            printer.result(outcome.output(), id.hex());
         }
     }
 
     /** A peer that removes itself from a private network never sees the blocks that {@code --wait} needs. */
-    private void requireVisible(Roster roster, Prediction prediction, String id) {
+    private void requireVisible(Roster roster, Prediction prediction, Hash id) {
         boolean isBlind = roster.isPrivate() && prediction.role().isEmpty() && !prediction.keepsLinks();
         if (waiting.needsBlocks() && isBlind && isOwnPeer(prediction)) {
             throw new CommandFailed(
                             ExitCode.NOT_READY,
                             "the removal was submitted, but this peer receives no blocks after it, so --wait cannot"
-                                    + " follow it here; ask the peer of another member: kindling tx " + id
+                                    + " follow it here; ask the peer of another member: kindling tx " + id.hex()
                                     + " --data DIR")
                     .because("own-peer-removed");
         }

@@ -1,13 +1,17 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.MemberAnswer.Presence;
+import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,8 +48,8 @@ final class MemberListCommand implements Runnable {
             return;
         }
         List<List<String>> rows = new ArrayList<>();
-        for (JsonNode member : roster.answer().path("members")) {
-            PublicKey key = Roster.key(member.path("key"));
+        for (MemberAnswer member : roster.answer().value().members()) {
+            PublicKey key = member.key();
             if (areAllListed || roster.role(key).isPresent() || isLeaving(member)) {
                 rows.add(List.of(
                         roster.shortKey(key),
@@ -66,44 +70,47 @@ final class MemberListCommand implements Runnable {
         }
     }
 
-    private static boolean isLeaving(JsonNode member) {
-        return member.path("countsAsValidator").asBoolean()
-                && !member.path("role").asText().equals(MemberRole.VALIDATOR.word());
+    private static boolean isLeaving(MemberAnswer member) {
+        return member.presence().filter(Presence::countsAsValidator).isPresent() && member.role() != RoleName.VALIDATOR;
     }
 
-    private static String role(JsonNode member) {
-        String role = member.path("role").asText();
-        String ended = member.path("withdrawn").asBoolean() ? "withdrawn" : "removed";
-        return (role.equals("none") ? ended : role) + (isLeaving(member) ? ", still votes" : "");
+    private static String role(MemberAnswer member) {
+        String ended = member.withdrawn() ? "withdrawn" : "removed";
+        return (member.role() == RoleName.NONE ? ended : Slug.of(member.role()))
+                + (isLeaving(member) ? ", still votes" : "");
     }
 
-    private static String origin(JsonNode member) {
-        String time = member.path("joined").asText();
-        String day = time.isEmpty() ? "" : " " + time.substring(0, time.indexOf('T'));
-        return switch (member.path("origin").asText()) {
-            case "founding-admin" -> "founding admin";
-            case "founding-validator" -> "founding validator";
-            case "promotion" -> "promoted" + day;
-            default -> member.has("invitation") ? "invited" + day : "-";
+    private static String origin(MemberAnswer member) {
+        MemberAnswer.Provenance provenance = member.provenance();
+        String day = provenance
+                .joined()
+                .map(time -> " " + LocalDate.ofInstant(time, ZoneOffset.UTC))
+                .orElse("");
+        return switch (provenance.origin().orElse(MemberAnswer.Origin.UNKNOWN)) {
+            case FOUNDING_ADMIN -> "founding admin";
+            case FOUNDING_VALIDATOR -> "founding validator";
+            case PROMOTION -> "promoted" + day;
+            case INVITATION, UNKNOWN -> provenance.invitation().isPresent() ? "invited" + day : "-";
         };
     }
 
-    private static String seen(JsonNode member) {
-        String contact = member.path("contact").asText();
-        if (contact.equals("syncing")) {
+    private static String seen(MemberAnswer member) {
+        if (Roster.hasContact(member, MemberAnswer.Contact.SYNCING)) {
             return "now, syncing";
         }
-        return contact.equals("synced") || member.path("voting").asBoolean()
+        return Roster.hasContact(member, MemberAnswer.Contact.SYNCED)
+                        || member.presence().filter(Presence::voting).isPresent()
                 ? "now"
                 : Roster.unseenFor(member)
                         .map(age -> Durations.approximate(age) + " ago")
                         .orElse("-");
     }
 
-    private static String machine(Roster roster, JsonNode member) {
-        if (member.has("carrier")) {
-            return "runs on " + roster.shortKey(Roster.key(member.path("carrier")));
-        }
-        return member.has("carries") ? "carries " + roster.shortKey(Roster.key(member.path("carries"))) : "-";
+    private static String machine(Roster roster, MemberAnswer member) {
+        return member.presence()
+                .flatMap(Presence::carrier)
+                .map(key -> "runs on " + roster.shortKey(key))
+                .or(() -> member.presence().flatMap(Presence::carries).map(key -> "carries " + roster.shortKey(key)))
+                .orElse("-");
     }
 }

@@ -3,6 +3,7 @@ package org.kindling.cli.member;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -181,7 +182,7 @@ final class MemberNames {
         if (roster.invitation(key).isPresent()) {
             return roster.label(key);
         }
-        String joined = roster.entry(key).path("joined").asText();
+        String joined = roster.provenance(key).joined().map(Instant::toString).orElse("");
         return roster.label(key) + " ["
                 + roster.role(key).map(MemberRole::word).orElse("removed")
                 + (joined.isEmpty() ? "" : ", joined " + joined) + "]";

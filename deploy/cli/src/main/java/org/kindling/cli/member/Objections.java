@@ -1,9 +1,9 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.kindling.api.member.MemberAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.peer.boundary.Forecast.Objection;
@@ -108,8 +108,11 @@ record Objections(Roster roster, Prediction prediction, String options) {
         String candidate = roster.members().stream()
                 .filter(key -> !key.equals(prediction.key())
                         && roster.role(key).equals(Optional.of(MemberRole.MEMBER))
-                        && roster.entry(key).path("contact").asText().equals("synced")
-                        && !roster.entry(key).has("carries"))
+                        && roster.entry(key)
+                                .flatMap(MemberAnswer::presence)
+                                .filter(presence -> presence.contact() == MemberAnswer.Contact.SYNCED
+                                        && presence.carries().isEmpty())
+                                .isPresent())
                 .map(roster::shortKey)
                 .findFirst()
                 .orElse("MEMBER");
@@ -122,7 +125,7 @@ record Objections(Roster roster, Prediction prediction, String options) {
         }
         return "first start the peers of the absent validators, or end their appointments:"
                 + prediction.absent().stream()
-                        .map(entry -> Roster.key(entry.path("key")))
+                        .map(MemberAnswer::key)
                         .filter(prediction.validators()::contains)
                         .map(key -> promote(roster.shortKey(key), MemberRole.MEMBER))
                         .collect(Collectors.joining());
@@ -138,8 +141,7 @@ record Objections(Roster roster, Prediction prediction, String options) {
     }
 
     private PublicKey carried() {
-        JsonNode key = prediction.member().path("carries");
-        return key.isTextual() ? Roster.key(key) : prediction.key();
+        return prediction.presence().flatMap(MemberAnswer.Presence::carries).orElse(prediction.key());
     }
 
     private String validator(PublicKey key) {

@@ -1,21 +1,23 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.json.Answer;
+import org.kindling.api.link.KnownPeersAnswer.KnownPeer;
+import org.kindling.api.member.ForecastAnswer;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.peer.boundary.Forecast.Objection;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -23,72 +25,82 @@ import org.kindling.protocol.membership.MemberRole;
  * What a peer expects of one decision.
  *
  * @param role empty for a removal
- * @param json the answer of {@code /v1/members/KEY/forecast}
+ * @param answer the answer of {@code /v1/members/KEY/forecast}
  * @param isOfPeer false if the peer is too old for that route, so that only the status of the key is known
  */
-record Prediction(PublicKey key, Optional<MemberRole> role, ObjectNode json, boolean isOfPeer) {
+record Prediction(PublicKey key, Optional<MemberRole> role, Answer<ForecastAnswer> answer, boolean isOfPeer) {
     /** Enough to dial the peer of a new validator and to hear its state. */
     private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Empty if the peer is too old to predict. */
     static Optional<Prediction> ask(PeerOption peer, PublicKey key, Optional<MemberRole> role) {
-        String path = "/v1/members/" + key.hex() + "/forecast?role="
-                + role.map(MemberRole::word).orElse("none");
-        return peer.ask(client -> client.find(path)).map(json -> new Prediction(key, role, (ObjectNode) json, true));
+        return peer.query(client ->
+                        client.findAnswer(PeerRoutes.FORECAST.at(key.hex()).with("role", Slug.of(RoleName.of(role)))))
+                .map(answer -> new Prediction(key, role, answer, true));
     }
 
     /** Gives the peer of a new validator the chance to show that it runs: members are not linked to all others. */
     static Prediction afterContact(PeerOption peer, TokenOption token, PublicKey key, Optional<MemberRole> role) {
         Prediction first = ask(peer, key, role).orElseGet(() -> ofStatus(peer, key, role));
-        if (first.is(Objection.NOT_LINKED) && first.member().has("endpoint")) {
-            return first.afterDial(peer, token, first.member().path("endpoint").asText());
+        Optional<String> endpoint = first.presence().flatMap(MemberAnswer.Presence::endpoint);
+        if (first.is(Objection.NOT_LINKED) && endpoint.isPresent()) {
+            return first.afterDial(peer, token, endpoint.get());
         }
         return first.is(Objection.NOT_SYNCED) ? first.onceReady(peer, () -> false) : first;
     }
 
     private static Prediction ofStatus(PeerOption peer, PublicKey key, Optional<MemberRole> role) {
-        JsonNode status = peer.ask(client -> client.read("/v1/members/" + key.hex()));
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put("before", status.path("role").asText())
-                .put("sequence", status.path("changes").asLong())
-                .set("member", status);
-        Prediction prediction = new Prediction(key, role, json, false);
-        if (prediction.before().equals(role) && (role.isPresent() || prediction.sequence() > 0)) {
-            json.put("objection", (role.isEmpty() ? Objection.ALREADY_REMOVED : Objection.SAME_ROLE).slug());
-        }
-        return prediction;
+        MemberAnswer status = peer.answer(PeerRoutes.MEMBER.at(key.hex())).value();
+        boolean isNoChange = status.role().role().equals(role) && (role.isPresent() || status.changes() > 0);
+        Objection objection = role.isEmpty() ? Objection.ALREADY_REMOVED : Objection.SAME_ROLE;
+        ForecastAnswer forecast = new ForecastAnswer(
+                status,
+                RoleName.of(role),
+                status.role(),
+                status.changes(),
+                /* changesValidators= */ false,
+                /* validators= */ List.of(),
+                /* needed= */ 0,
+                /* absent= */ List.of(),
+                /* finalityStalled= */ false,
+                isNoChange ? Optional.of(objection.slug()) : Optional.empty(),
+                /* canBeForced= */ Optional.empty());
+        return new Prediction(key, role, Answer.of(forecast), false);
     }
 
     private Prediction afterDial(PeerOption peer, TokenOption token, String endpoint) {
-        JsonNode before = known(peer, endpoint);
-        Map<String, String> body = Map.of("endpoint", endpoint);
+        Optional<KnownPeer> before = known(peer, endpoint);
         try {
-            peer.change(token, client -> client.instruct("befriend", body));
-        } catch (CommandFailed bannedOrWithoutToken) {
+            peer.client(token).addPeer(endpoint);
+        } catch (IOException | CommandFailed bannedOrWithoutToken) {
             return this;
         }
         try {
-            return onceReady(
-                    peer,
-                    () -> known(peer, endpoint).path("failures").asInt()
-                            > before.path("failures").asInt());
+            return onceReady(peer, () -> failures(known(peer, endpoint)) > failures(before));
         } finally {
-            if (!before.path("manual").asBoolean()) {
-                peer.change(token, client -> client.instruct("unfriend", body));
+            if (before.filter(KnownPeer::manual).isEmpty()) {
+                forget(peer, token, endpoint);
             }
         }
     }
 
-    /** Peers that are always dialled come first in the list, so it has them all. */
-    private static JsonNode known(PeerOption peer, String endpoint) {
-        for (JsonNode known :
-                peer.ask(client -> client.read("/v1/peers/known?count=100")).path("peers")) {
-            if (known.path("endpoint").asText().equals(endpoint)) {
-                return known;
-            }
+    private static void forget(PeerOption peer, TokenOption token, String endpoint) {
+        try {
+            peer.client(token).removePeer(endpoint);
+        } catch (IOException e) {
+            throw peer.failure(e);
         }
-        return MissingNode.getInstance();
+    }
+
+    private static int failures(Optional<KnownPeer> known) {
+        return known.map(KnownPeer::failures).orElse(0);
+    }
+
+    /** Peers that are always dialled come first in the list, so it has them all. */
+    private static Optional<KnownPeer> known(PeerOption peer, String endpoint) {
+        return peer.answer(PeerRoutes.KNOWN_PEERS.at().with("count", 100)).value().peers().stream()
+                .filter(known -> known.endpoint().equals(endpoint))
+                .findFirst();
     }
 
     private Prediction onceReady(PeerOption peer, BooleanSupplier hasDialFailed) {
@@ -102,41 +114,44 @@ record Prediction(PublicKey key, Optional<MemberRole> role, ObjectNode json, boo
                 .orElse(this);
     }
 
-    JsonNode member() {
-        return json.path("member");
+    MemberAnswer member() {
+        return answer.value().member();
+    }
+
+    Optional<MemberAnswer.Presence> presence() {
+        return member().presence();
     }
 
     /** The role after the waiting decisions. */
     Optional<MemberRole> before() {
-        return RoleConverter.of(json.path("before").asText());
+        return answer.value().before().role();
     }
 
     long sequence() {
-        return json.path("sequence").asLong();
+        return answer.value().sequence();
     }
 
     /** Whether the ledger has never heard of the key. */
     boolean isNewKey() {
-        return before().isEmpty()
-                && sequence() == 0
-                && member().path("admitted").asLong() == 0;
+        return before().isEmpty() && sequence() == 0 && member().admitted() == 0;
     }
 
     /** Whether it concerns an administrator or a validator, so that several administrators may have to approve. */
     boolean isCritical() {
-        return Stream.of(role, before(), RoleConverter.of(member().path("role").asText()))
+        return Stream.of(role, before(), member().role().role())
                 .flatMap(Optional::stream)
                 .anyMatch(concerned -> concerned != MemberRole.MEMBER);
     }
 
     /** Whether the key keeps its links beyond the block with its removal, because a validator needs them. */
     boolean keepsLinks() {
-        return member().path("countsAsValidator").asBoolean() || is(Objection.CARRIES_VALIDATOR);
+        return presence().filter(MemberAnswer.Presence::countsAsValidator).isPresent()
+                || is(Objection.CARRIES_VALIDATOR);
     }
 
     /** The name of the objection in the API; a later peer may have more than {@link Objection}. */
     Optional<String> objection() {
-        return Optional.ofNullable(json.path("objection").textValue());
+        return answer.value().objection();
     }
 
     boolean is(Objection objection) {
@@ -144,28 +159,24 @@ record Prediction(PublicKey key, Optional<MemberRole> role, ObjectNode json, boo
     }
 
     boolean canBeForced() {
-        return json.path("canBeForced").asBoolean();
+        return answer.value().canBeForced().orElse(false);
     }
 
     boolean changesValidators() {
-        return json.path("changesValidators").asBoolean();
+        return answer.value().changesValidators();
     }
 
     boolean isFinalityStalled() {
-        return json.path("finalityStalled").asBoolean();
+        return answer.value().finalityStalled();
     }
 
     /** The validators afterwards. */
     List<PublicKey> validators() {
-        List<PublicKey> keys = new ArrayList<>();
-        json.path("validators").forEach(validator -> keys.add(Roster.key(validator)));
-        return keys;
+        return answer.value().validators();
     }
 
-    /** The present and future validators that do not run, as elements of {@code /v1/members}. */
-    List<JsonNode> absent() {
-        List<JsonNode> absent = new ArrayList<>();
-        json.path("absent").forEach(absent::add);
-        return absent;
+    /** The present and future validators that do not run. */
+    List<MemberAnswer> absent() {
+        return answer.value().absent();
     }
 }

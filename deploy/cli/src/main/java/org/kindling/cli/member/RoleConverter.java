@@ -15,8 +15,7 @@ final class RoleConverter implements ITypeConverter<MemberRole> {
                         () -> new TypeConversionException("'" + text + "' is no role; use member, validator or admin"));
     }
 
-    /** Empty for any other word, such as {@code none} in the API. */
-    static Optional<MemberRole> of(String word) {
+    private static Optional<MemberRole> of(String word) {
         return Arrays.stream(MemberRole.values())
                 .filter(role -> role.word().equalsIgnoreCase(word.strip()))
                 .findFirst();

@@ -1,7 +1,5 @@
 package org.kindling.cli.member;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.json.Answer;
+import org.kindling.api.member.AccessRules;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.MembersAnswer;
 import org.kindling.cli.member.KnownInvitation.State;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -32,37 +35,33 @@ final class Roster {
     /** The digits of a key that are shown, and the fewest that name a member. */
     static final int SHORT_DIGITS = 8;
 
-    private final JsonNode network;
-    private final JsonNode answer;
+    private final NetworkAnswer network;
+    private final Answer<MembersAnswer> answer;
     private final long height;
-    private final Map<PublicKey, JsonNode> entries = new LinkedHashMap<>();
+    private final Map<PublicKey, MemberAnswer> entries = new LinkedHashMap<>();
     private final Map<PublicKey, KnownInvitation> invitations = new LinkedHashMap<>();
 
-    /**
-     * @param network the answer of {@code /v1/network}
-     * @param answer the answer of {@code /v1/members}
-     */
-    Roster(JsonNode network, JsonNode answer, long height, List<KnownInvitation> recorded) {
+    Roster(NetworkAnswer network, Answer<MembersAnswer> answer, long height, List<KnownInvitation> recorded) {
         this.network = network;
         this.answer = answer;
         this.height = height;
-        answer.path("members").forEach(entry -> entries.put(key(entry.path("key")), entry));
+        answer.value().members().forEach(entry -> entries.put(entry.key(), entry));
         recorded.forEach(invitation -> invitations.put(invitation.key(), invitation));
-        answer.path("invitations").forEach(used -> KnownInvitation.of(used).ifPresent(this::learn));
+        answer.value()
+                .invitations()
+                .orElse(List.of())
+                .forEach(used -> KnownInvitation.of(used).ifPresent(this::learn));
     }
 
     /** Fails in an open network. */
     static Roster of(PeerOption peer, Printer printer) {
-        AdminOption.requireMembers(peer);
+        NetworkAnswer network = AdminOption.requireMembers(peer);
         List<KnownInvitation> recorded = peer.folder()
                 .map(InvitationRecords::in)
                 .map(records -> read(records, printer))
                 .orElse(List.of());
-        return peer.ask(client -> new Roster(
-                client.read("/v1/network"),
-                client.read("/v1/members"),
-                client.read("/v1/head").path("height").asLong(),
-                recorded));
+        return peer.query(client -> new Roster(
+                network, client.answer(PeerRoutes.MEMBERS.at()), client.head().height(), recorded));
     }
 
     private static List<KnownInvitation> read(InvitationRecords records, Printer printer) {
@@ -75,10 +74,6 @@ final class Roster {
         }
     }
 
-    static PublicKey key(JsonNode hex) {
-        return PublicKey.fromHex(hex.asText());
-    }
-
     /** Adds an invitation, unless it is known with more approvals. */
     void learn(KnownInvitation invitation) {
         invitations.merge(
@@ -87,15 +82,15 @@ final class Roster {
 
     /** Whether the peer tells used invitations, waiting decisions and contacts; an earlier release does not. */
     boolean isComplete() {
-        return answer.has("invitations");
+        return answer.value().invitations().isPresent();
     }
 
-    JsonNode answer() {
+    Answer<MembersAnswer> answer() {
         return answer;
     }
 
     NetworkId network() {
-        return new NetworkId(Hash.fromHex(network.path("id").asText()));
+        return network.id();
     }
 
     /** @param what such as {@code invitation} */
@@ -121,34 +116,49 @@ final class Roster {
         return Stream.concat(listed, coming).distinct().toList();
     }
 
-    /** The element of {@code members}; a missing node if there is none. */
-    JsonNode entry(PublicKey key) {
-        return entries.getOrDefault(key, MissingNode.getInstance());
+    Optional<MemberAnswer> entry(PublicKey key) {
+        return Optional.ofNullable(entries.get(key));
+    }
+
+    MemberAnswer.Provenance provenance(PublicKey key) {
+        return entry(key).map(MemberAnswer::provenance).orElse(MemberAnswer.Provenance.NONE);
+    }
+
+    Optional<MemberAnswer.Origin> origin(PublicKey key) {
+        return provenance(key).origin();
+    }
+
+    /** False if the peer is too old to tell. */
+    static boolean hasContact(MemberAnswer entry, MemberAnswer.Contact contact) {
+        return entry.presence()
+                .filter(presence -> presence.contact() == contact)
+                .isPresent();
     }
 
     /** The role in the ledger. */
     Optional<MemberRole> role(PublicKey key) {
-        return RoleConverter.of(entry(key).path("role").asText());
+        return entry(key).flatMap(entry -> entry.role().role());
     }
 
     /** The name on the invitation with which it joined; may be empty. */
     String name(PublicKey key) {
-        return MemberName.shown(entry(key).path("name").asText());
+        return MemberName.shown(provenance(key).name().orElse(""));
     }
 
     /** The time since a key was last seen; empty if it never was. */
-    static Optional<Duration> unseenFor(JsonNode entry) {
-        return Optional.ofNullable(entry.path("lastSeen").textValue())
-                .map(time -> Duration.between(Instant.parse(time), Instant.now()))
+    static Optional<Duration> unseenFor(MemberAnswer entry) {
+        return entry.presence()
+                .flatMap(MemberAnswer.Presence::lastSeen)
+                .map(time -> Duration.between(time, Instant.now()))
                 .map(age -> age.isNegative() ? Duration.ZERO : age);
     }
 
     boolean isPrivate() {
-        return network.path("membership").path("access").asText().equals("private");
+        return answer.value().rules().access() == AccessRules.Access.PRIVATE;
     }
 
     String address(PublicKey key) {
-        return Address.of(key).text(network.path("addressPrefix").asText());
+        return Address.of(key).text(network.addressPrefix());
     }
 
     /** The first digits of a key, enough to tell it from all others; all digits of a key that is not known. */
@@ -173,10 +183,10 @@ final class Roster {
         if (!name(key).isEmpty()) {
             return name(key) + " (" + shortKey(key) + ")";
         }
-        return switch (entry(key).path("origin").asText()) {
-            case "founding-admin" -> "the founding administrator " + shortKey(key);
-            case "founding-validator" -> "the founding validator " + shortKey(key);
-            default ->
+        return switch (origin(key).orElse(MemberAnswer.Origin.UNKNOWN)) {
+            case FOUNDING_ADMIN -> "the founding administrator " + shortKey(key);
+            case FOUNDING_VALIDATOR -> "the founding validator " + shortKey(key);
+            case INVITATION, PROMOTION, UNKNOWN ->
                 "the key "
                         + (entries.containsKey(key) ? shortKey(key) : key.hex().substring(0, SHORT_DIGITS));
         };
@@ -188,18 +198,17 @@ final class Roster {
      * @param id of its transaction
      * @param encoded the decision in Base64
      */
-    record Waiting(String id, PublicKey member, Optional<MemberRole> role, String encoded) {}
+    record Waiting(Hash id, PublicKey member, Optional<MemberRole> role, String encoded) {}
 
     /** Those about one key are in the order in which they take effect. */
     List<Waiting> waiting() {
-        return StreamSupport.stream(answer.path("waiting").spliterator(), false)
-                .sorted(Comparator.comparingLong(
-                        decision -> decision.path("sequence").asLong()))
+        return answer.value().waiting().orElse(List.of()).stream()
+                .sorted(Comparator.comparingLong(MembersAnswer.Waiting::sequence))
                 .map(decision -> new Waiting(
-                        decision.path("id").asText(),
-                        key(decision.path("member")),
-                        RoleConverter.of(decision.path("role").asText()),
-                        decision.path("decision").asText()))
+                        decision.id(),
+                        decision.change().member(),
+                        decision.change().role().role(),
+                        decision.decision()))
                 .toList();
     }
 
@@ -216,7 +225,7 @@ final class Roster {
     /** The present and former members that an invitation has admitted. */
     List<PublicKey> admittedBy(PublicKey invitation) {
         return entries.keySet().stream()
-                .filter(key -> entry(key).path("invitation").asText().equals(invitation.hex()))
+                .filter(key -> provenance(key).invitation().equals(Optional.of(invitation)))
                 .toList();
     }
 
@@ -227,7 +236,7 @@ final class Roster {
     /** The time until it expires, if a block is made in every interval. */
     Duration timeLeft(KnownInvitation invitation) {
         long blocks = Math.max(0, invitation.lastHeight() - height);
-        return Duration.ofMillis(network.path("blockIntervalMillis").asLong()).multipliedBy(blocks);
+        return Duration.ofMillis(network.blockIntervalMillis().orElse(0L)).multipliedBy(blocks);
     }
 
     State state(KnownInvitation invitation) {
@@ -264,10 +273,10 @@ final class Roster {
 
     /** @param isCritical whether an administrator or a validator is concerned */
     int needed(boolean isCritical) {
-        return isCritical ? network.path("membership").path("adminsNeeded").asInt() : 1;
+        return isCritical ? answer.value().rules().adminsNeeded() : 1;
     }
 
     boolean isWithdrawn(PublicKey key) {
-        return entry(key).path("withdrawn").asBoolean();
+        return entry(key).filter(MemberAnswer::withdrawn).isPresent();
     }
 }

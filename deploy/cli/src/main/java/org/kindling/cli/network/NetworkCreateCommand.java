@@ -1,8 +1,5 @@
 package org.kindling.cli.network;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -12,12 +9,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.StakeNetwork;
@@ -102,7 +99,7 @@ final class NetworkCreateCommand implements Runnable {
 
     @Option(
             names = "--prefix",
-            defaultValue = WalletCommand.PREFIX,
+            defaultValue = LedgerArguments.PREFIX,
             paramLabel = "PREFIX",
             description = "Prefix of all addresses in the network (default: ${DEFAULT-VALUE}).")
     private String prefix;

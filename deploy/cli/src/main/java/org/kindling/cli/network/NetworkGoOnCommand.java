@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
@@ -14,14 +15,11 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.cli.wallet.FeeOption;
-import org.kindling.cli.wallet.StakeTransactions;
-import org.kindling.cli.wallet.TransactionSender;
+import org.kindling.cli.transaction.FeeOption;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,8 +100,7 @@ final class NetworkGoOnCommand implements Runnable {
         if (save != null) {
             NewFile.requireAbsent(save);
         }
-        List<PublicKey> lost =
-                without.stream().map(StakeTransactions::validator).toList();
+        List<PublicKey> lost = without.stream().map(LedgerArguments::validator).toList();
         StuckNetwork stuck = StuckNetwork.seenBy(peer);
         RecoveryStatement recoveryStatement =
                 file == null ? new RecoveryStatement(stuck.without(lost), List.of()) : RecoveryStatement.read(file);
@@ -138,12 +135,10 @@ final class NetworkGoOnCommand implements Runnable {
                             : ShellWord.of(save.toAbsolutePath().getFileName())) + " --operator FILE --data DIR");
             return;
         }
-        Transaction transaction =
-                peer.ask(client -> price.sign(price.next(client, key), new Payload.GoOn(signed.recovery())));
-        TransactionSender.send(transaction, peer, token);
-        String id = transaction.id().hex();
+        Hash id = price.send(key, new Payload.GoOn(signed.recovery()), peer, token)
+                .id();
         printer.message("logged by the peer; blocks become final again soon after this transaction is in a block");
-        printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(transaction.id())), id);
+        printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(id)), id.hex());
         waiting.untilAfterStall(id, peer, printer);
     }
 

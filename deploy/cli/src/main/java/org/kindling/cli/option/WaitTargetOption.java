@@ -1,27 +1,40 @@
 package org.kindling.cli.option;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.FinalitySummary;
+import org.kindling.api.json.Answer;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
+import org.kindling.client.NotConfirmedException;
+import org.kindling.client.PeerClient;
+import org.kindling.client.WaitTarget;
+import org.kindling.protocol.crypto.Hash;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code --wait} and {@code --timeout}: wait until a transaction has reached a state. */
 public final class WaitTargetOption {
     /** States of finality in which a transaction takes longer than usual to become final. */
-    private static final Set<String> DELAYS = Set.of("stalled", "waiting");
+    private static final Set<FinalitySummary.State> DELAYS =
+            Set.of(FinalitySummary.State.STALLED, FinalitySummary.State.WAITING);
 
     @Option(
             names = "--wait",
             paramLabel = "GOAL",
-            converter = WaitTarget.Converter.class,
+            converter = Converter.class,
             description =
                     "Return only when the transaction is logged (on the peer's disk), available:N (N blocks deep, its"
                             + " own included) or final.")
@@ -41,7 +54,7 @@ public final class WaitTargetOption {
      */
     public void requireReachable(PeerOption peer) {
         if (waitTarget instanceof WaitTarget.Final
-                && finality(peer).path("state").asText().equals("off")) {
+                && peer.query(PeerClient::finality).state() == FinalitySummary.State.OFF) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "no block in this network becomes final, because it has no validators; nothing was done; wait for a depth instead, such as --wait available:6");
@@ -55,23 +68,23 @@ public final class WaitTargetOption {
      *
      * @return the transaction as the API reports it then; empty without {@code --wait}
      */
-    public Optional<JsonNode> until(String id, PeerOption peer, Printer printer) {
+    public Optional<Answer<TransactionAnswer>> until(Hash id, PeerOption peer, Printer printer) {
         return waitTarget == null ? Optional.empty() : Optional.of(watch(id, new Poll(waitTarget, peer, printer)));
     }
 
     /** Like {@link #until}, and prints the state reached. */
-    public Optional<JsonNode> untilReported(String id, PeerOption peer, Printer printer) {
-        Optional<JsonNode> status = until(id, peer, printer);
-        status.map(StatusText::ofTransaction).ifPresent(printer::message);
+    public Optional<Answer<TransactionAnswer>> untilReported(Hash id, PeerOption peer, Printer printer) {
+        Optional<Answer<TransactionAnswer>> status = until(id, peer, printer);
+        status.map(Answer::value).map(StatusText::ofTransaction).ifPresent(printer::message);
         return status;
     }
 
     /** Like {@link #untilReported} for a transaction that ends a stall; does not warn that the network is stalled. */
-    public void untilAfterStall(String id, PeerOption peer, Printer printer) {
+    public void untilAfterStall(Hash id, PeerOption peer, Printer printer) {
         if (waitTarget != null) {
             Poll poll = new Poll(waitTarget, peer, printer);
             poll.isStallReported = true;
-            printer.message(StatusText.ofTransaction(watch(id, poll)));
+            printer.message(StatusText.ofTransaction(watch(id, poll).value()));
         }
     }
 
@@ -79,27 +92,31 @@ public final class WaitTargetOption {
      * With {@code --wait final}, returns when a validator without a stake is no longer needed, and prints its state.
      *
      * @param least minimum time to wait, even if {@code --timeout} is less
-     * @param exit exit of the validator as the API reports it; missing if it has a stake again
+     * @param exit exit of the validator as the API reports it; empty if it has a stake again
      */
-    public void untilExited(Duration least, Supplier<JsonNode> exit, Printer printer) {
+    public void untilExited(Duration least, Supplier<Optional<ValidatorExit>> exit, Printer printer) {
         if (!(waitTarget instanceof WaitTarget.Final)) {
             return;
         }
-        waitOption.untilAfter("the validator to be no longer needed", least, () -> {
-            JsonNode now = exit.get();
-            return now.path("state").asText().equals("needed")
-                    ? Optional.of("it " + now.path("words").asText())
-                    : Optional.empty();
-        });
-        String explanation = exit.get().path("words").asText();
-        if (!explanation.isEmpty()) {
-            printer.message("the validator " + explanation);
-        }
+        waitOption.untilAfter(
+                "the validator to be no longer needed",
+                least,
+                () -> exit.get()
+                        .filter(now -> now.state() == ValidatorExit.State.NEEDED)
+                        .map(now -> "it " + now.words()));
+        exit.get().ifPresent(now -> printer.message("the validator " + now.words()));
     }
 
-    private JsonNode watch(String id, Poll poll) {
-        waitOption.until(poll.waitTarget.words(), () -> poll.missing(id));
-        return poll.peer.ask(client -> client.read("/v1/txs/" + id));
+    private Answer<TransactionAnswer> watch(Hash id, Poll poll) {
+        waitOption.until(words(poll.waitTarget), () -> poll.peer.query(client -> poll.missing(id, client)));
+        return poll.peer.answer(PeerRoutes.TRANSACTION.at(id.hex()));
+    }
+
+    private static String words(WaitTarget target) {
+        if (target instanceof WaitTarget.Available available) {
+            return "the transaction to be " + available.depth() + " deep";
+        }
+        return target instanceof WaitTarget.Final ? "the transaction to be final" : "the peer to know the transaction";
     }
 
     /** Polls one transaction, and warns once if the network is stalled. */
@@ -115,58 +132,59 @@ public final class WaitTargetOption {
             this.printer = printer;
         }
 
-        private Optional<String> missing(String id) {
-            Optional<JsonNode> found = peer.ask(client -> client.find("/v1/txs/" + id));
+        /** Why the target is not reached yet; empty when it is. */
+        private Optional<String> missing(Hash id, PeerClient client) throws IOException {
+            Optional<TransactionAnswer> found = client.transaction(id);
             if (found.isEmpty()) {
-                return Optional.of("the peer does not know transaction " + id);
+                return Optional.of("the peer does not know transaction " + id.hex());
             }
-            refuseDropped(id, found.get());
-            Optional<String> missing = waitTarget.missing(found.get());
-            if (missing.isPresent() && waitTarget instanceof WaitTarget.Final) {
-                checkFinality(id, found.get(), finality(peer));
+            TransactionAnswer transaction = found.get();
+            if (isReached(transaction, client)) {
+                return Optional.empty();
             }
-            return missing.map(state ->
-                    state + delay(found.get()).map(delay -> "; " + delay).orElse(""));
+            if (waitTarget instanceof WaitTarget.Final && !isStallReported) {
+                reportStall(client.finality());
+            }
+            return Optional.of("it is " + StatusText.ofTransaction(transaction)
+                    + StatusText.ofDelay(transaction).map(delay -> "; " + delay).orElse(""));
         }
 
-        private void checkFinality(String id, JsonNode transaction, JsonNode finality) {
-            String explanation = finality.path("words").asText();
-            if (transaction.path("status").asText().equals("conflict")) {
-                throw new CommandFailed(
-                        ExitCode.FAILED, "transaction " + id + " does not become final: " + explanation);
+        private boolean isReached(TransactionAnswer transaction, PeerClient client) throws IOException {
+            try {
+                return waitTarget.isReached(transaction, client);
+            } catch (NotConfirmedException never) {
+                CommandFailed failure = new CommandFailed(ExitCode.FAILED, String.valueOf(never.getMessage()), never);
+                transaction
+                        .drop()
+                        .ifPresent(drop -> failure.because(drop.fault().orElse("dropped")));
+                throw failure;
             }
-            if (!isStallReported && DELAYS.contains(finality.path("state").asText())) {
+        }
+
+        private void reportStall(FinalitySummary finality) {
+            if (DELAYS.contains(finality.state())) {
                 isStallReported = true;
-                printer.message("still waiting: " + explanation);
+                printer.message("still waiting: " + finality.words());
             }
         }
     }
 
-    private static JsonNode finality(PeerOption peer) {
-        return peer.ask(client -> client.read("/v1/finality?count=1"));
-    }
+    /** Parses {@code --wait}. */
+    static final class Converter implements ITypeConverter<WaitTarget> {
+        private static final String AVAILABLE = "available:";
 
-    private static void refuseDropped(String id, JsonNode transaction) {
-        if (isDropped(transaction)) {
-            throw new CommandFailed(
-                            ExitCode.FAILED,
-                            "transaction " + id + " was dropped: "
-                                    + transaction.path("reason").asText())
-                    .because(transaction.path("fault").asText("dropped"));
+        @Override
+        public WaitTarget convert(String text) {
+            if (text.startsWith(AVAILABLE)) {
+                return new WaitTarget.Available(Count.between(text.substring(AVAILABLE.length()), 1, 1_000_000_000));
+            }
+            return switch (text) {
+                case "logged" -> new WaitTarget.Logged();
+                case "final" -> new WaitTarget.Final();
+                default ->
+                    throw new TypeConversionException("'" + text
+                            + "' is not logged, available:N (a number of blocks, such as available:1) or final");
+            };
         }
-    }
-
-    /** What keeps a pending transaction out of the next block, with the remedy for a missing nonce. */
-    public static Optional<String> delay(JsonNode transaction) {
-        String remedy = transaction.has("missingNonce")
-                ? "; the next transaction of that wallet takes this nonce, or fill it with: kindling wallet cancel WALLET"
-                        + " --nonce " + transaction.path("missingNonce").asLong()
-                : "";
-        return transaction.has("delay") ? Optional.of(transaction.path("delay").asText() + remedy) : Optional.empty();
-    }
-
-    /** Whether the API reports the transaction as dropped: not in a block, and no longer waiting for one. */
-    public static boolean isDropped(JsonNode transaction) {
-        return transaction.path("status").asText().equals("dropped");
     }
 }

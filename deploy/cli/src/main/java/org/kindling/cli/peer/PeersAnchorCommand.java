@@ -1,6 +1,5 @@
 package org.kindling.cli.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -10,6 +9,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.MempoolAnswer;
 import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.cli.key.PassphraseOption;
@@ -18,8 +18,7 @@ import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.wallet.FeeOption;
-import org.kindling.cli.wallet.TransactionSender;
+import org.kindling.cli.transaction.FeeOption;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.Bytes;
@@ -31,7 +30,6 @@ import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,13 +72,12 @@ final class PeersAnchorCommand implements Runnable {
     @Override
     public void run() {
         KeyPair key = passphrase.read(wallet);
-        JsonNode answer = WalletFile.exclusively(wallet, () -> {
+        SubmitAnswer answer = WalletFile.exclusively(wallet, () -> {
             PeerRecord record = peer.query(client -> unpublishedRecord(client, key));
             Payload payload = new Payload.Inscription(AnchoredRecord.content(record));
-            Transaction transaction = peer.ask(client -> price.sign(price.next(client, key), payload));
-            return TransactionSender.send(transaction, peer, token);
+            return price.send(key, payload, peer, token);
         });
-        printer.result(answer, answer.path("id").asText());
+        printer.result(answer, answer.id().hex());
     }
 
     private PeerRecord unpublishedRecord(PeerClient client, KeyPair key) throws IOException {

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.network.ConsensusOption.Consensus;
+import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.cli.wallet.WalletCommand;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerOptions;
@@ -117,7 +117,7 @@ public final class ProductionOption {
                             + "' only miners do; leave it out, or add --mine");
         }
         if (rewardTo != null) {
-            WalletCommand.parse(rules.addressPrefix(), rewardTo);
+            LedgerArguments.parse(rules.addressPrefix(), rewardTo);
         }
     }
 

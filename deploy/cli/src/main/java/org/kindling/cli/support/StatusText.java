@@ -1,9 +1,10 @@
 package org.kindling.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.ledger.BlockAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.protocol.Slug;
 
 /** Describes the assurance of a block or a transaction in words, from the fields that the API of a peer reports. */
@@ -13,11 +14,24 @@ public final class StatusText {
     private StatusText() {}
 
     /** Status of a transaction that was not dropped. */
-    public static String ofTransaction(JsonNode transaction) {
-        String status = transaction.path("status").asText();
-        return transaction.has("depth")
-                ? status + ", in block " + transaction.path("height").asLong() + ", " + details(transaction)
-                : status + ", in no block yet";
+    public static String ofTransaction(TransactionAnswer transaction) {
+        return Slug.of(transaction.status())
+                + transaction
+                        .inclusion()
+                        .map(block -> ", in block " + block.height() + ", "
+                                + details(new Assessment(transaction.status(), block.depth(), block.backing())))
+                        .orElse(", in no block yet");
+    }
+
+    /** What keeps a pending transaction out of the next block, with the remedy for a missing nonce. */
+    public static Optional<String> ofDelay(TransactionAnswer transaction) {
+        String remedy = transaction
+                .delay()
+                .missingNonce()
+                .map(nonce -> "; the next transaction of that wallet takes this nonce, or fill it with: kindling wallet"
+                        + " cancel WALLET --nonce " + nonce)
+                .orElse("");
+        return transaction.delay().words().map(words -> words + remedy);
     }
 
     public static String ofBlock(BlockAnswer block) {
@@ -35,15 +49,5 @@ public final class StatusText {
                 ? "; a conflicting checkpoint is final, see 'kindling status'"
                 : "";
         return assessment.depth() + " deep" + backing + contradicted;
-    }
-
-    private static String details(JsonNode item) {
-        String backing = item.has("backing")
-                ? ", backed by " + (int) (item.path("backing").asDouble() * PERCENT) + " % of the votes"
-                : "";
-        String contradicted = item.path("status").asText().equals("conflict")
-                ? "; a conflicting checkpoint is final, see 'kindling status'"
-                : "";
-        return item.path("depth").asLong() + " deep" + backing + contradicted;
     }
 }

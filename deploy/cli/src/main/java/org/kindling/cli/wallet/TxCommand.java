@@ -1,8 +1,11 @@
 package org.kindling.cli.wallet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.json.Answer;
+import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
@@ -40,70 +43,69 @@ public final class TxCommand implements Runnable {
 
     @Override
     public void run() {
-        String transactionId = id(id).hex();
+        Hash transactionId = LedgerArguments.transactionId(id);
         waiting.requireReachable(peer);
         requireNoBlock(transactionId);
-        JsonNode transaction = waiting.until(transactionId, peer, printer)
-                .orElseGet(() -> peer.ask(client -> client.read("/v1/txs/" + transactionId)));
+        Answer<TransactionAnswer> transaction = waiting.until(transactionId, peer, printer)
+                .orElseGet(() -> peer.answer(PeerRoutes.TRANSACTION.at(transactionId.hex())));
         if (printer.isJson()) {
             printer.json(transaction);
             return;
         }
-        print(transaction, printer);
-    }
-
-    static Hash id(String text) {
-        if (!text.matches("[0-9a-fA-F]{64}")) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' is not a transaction id (64 hex digits)");
-        }
-        return Hash.fromHex(text.toLowerCase(Locale.ROOT));
+        print(transaction.value());
     }
 
     /** Rationale: the history of a wallet lists block ids beside transaction ids, because rewards belong to a block. */
-    private void requireNoBlock(String transactionId) {
-        if (peer.ask(client -> client.find("/v1/blocks/" + transactionId)).isPresent()) {
+    private void requireNoBlock(Hash transactionId) {
+        if (peer.query(client -> client.block(transactionId)).isPresent()) {
             throw new CommandFailed(
-                    ExitCode.REFUSED, "this is the id of a block; show it with: kindling block " + transactionId);
+                    ExitCode.REFUSED, "this is the id of a block; show it with: kindling block " + transactionId.hex());
         }
     }
 
-    private static void print(JsonNode transaction, Printer printer) {
-        printer.line("transaction " + transaction.path("id").asText());
-        if (WaitTargetOption.isDropped(transaction)) {
-            printer.line("  status   dropped: " + transaction.path("reason").asText());
+    private void print(TransactionAnswer answer) {
+        printer.line("transaction " + answer.id().hex());
+        if (answer.drop().isPresent()) {
+            printer.line("  status   dropped: " + answer.drop().get().reason());
             return;
         }
-        printer.line("  status   " + StatusText.ofTransaction(transaction));
-        WaitTargetOption.delay(transaction).ifPresent(delay -> printer.line("  delay    " + delay));
-        printer.line("  sender   " + transaction.path("sender").asText());
-        printer.line("  nonce    " + transaction.path("nonce").asLong());
-        printer.line("  fee      " + transaction.path("fee").asLong());
-        for (JsonNode payment : transaction.path("payments")) {
-            printer.line("  pays     " + payment.path("amount").asLong() + " to "
-                    + payment.path("to").asText());
-        }
-        if (transaction.has("reference")) {
-            printer.line("  reference "
-                    + Printable.line(transaction.path("reference").asText())
-                    + (transaction.has("payment")
-                            ? ", of payment " + transaction.path("payment").asText()
-                            : ""));
-        }
-        if (transaction.has("recordHex")) {
-            printer.line("  record   " + transaction.path("recordHex").asText().length() / 2 + " bytes");
-        }
-        for (String stake : List.of("staked", "unstaked", "withdrawn")) {
-            if (transaction.has(stake)) {
-                printer.line("  " + stake + " ".repeat(9 - stake.length())
-                        + transaction.path(stake).asLong() + ", validator "
-                        + transaction.path("validator").asText());
-            }
-        }
-        for (JsonNode absent : transaction.path("goesOnWithout")) {
-            printer.line("  without  validator " + absent.asText());
-        }
-        if (transaction.has("notarised")) {
-            printer.line("  notarises " + transaction.path("notarised").asText());
+        printer.line("  status   " + StatusText.ofTransaction(answer));
+        StatusText.ofDelay(answer).ifPresent(delay -> printer.line("  delay    " + delay));
+        answer.transaction().ifPresent(this::print);
+    }
+
+    private void print(TransactionSummary transaction) {
+        printer.line("  sender   " + transaction.sender());
+        printer.line("  nonce    " + transaction.nonce());
+        printer.line("  fee      " + transaction.fee());
+        transaction
+                .payments()
+                .forEach(payment -> printer.line("  pays     " + payment.amount() + " to " + payment.to()));
+        String ofPayment = transaction.payload() instanceof PayloadSummary.Inscription stored
+                ? stored.payment()
+                        .map(payment -> ", of payment " + payment.hex())
+                        .orElse("")
+                : "";
+        transaction.reference().ifPresent(text -> printer.line("  reference " + Printable.line(text) + ofPayment));
+        print(transaction.payload());
+    }
+
+    private void print(PayloadSummary payload) {
+        if (payload instanceof PayloadSummary.Inscription stored) {
+            printer.line("  record   " + stored.recordHex().length() / 2 + " bytes");
+        } else if (payload instanceof PayloadSummary.Stake stake) {
+            printer.line("  staked   " + stake.staked() + ", validator "
+                    + stake.validator().hex());
+        } else if (payload instanceof PayloadSummary.Unstake stake) {
+            printer.line("  unstaked " + stake.unstaked() + ", validator "
+                    + stake.validator().hex());
+        } else if (payload instanceof PayloadSummary.Withdrawal stake) {
+            printer.line("  withdrawn " + stake.withdrawn() + ", validator "
+                    + stake.validator().hex());
+        } else if (payload instanceof PayloadSummary.Recovery recovery) {
+            recovery.goesOnWithout().forEach(absent -> printer.line("  without  validator " + absent.hex()));
+        } else if (payload instanceof PayloadSummary.Notarisation document) {
+            printer.line("  notarises " + document.notarised().hex());
         }
     }
 }

@@ -1,7 +1,8 @@
 package org.kindling.cli.wallet;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -9,14 +10,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.json.Answer;
+import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.HistoryAnswer.Line;
+import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.client.HistoryPage;
+import org.kindling.client.HistoryQuery;
+import org.kindling.client.PeerClient;
 import org.kindling.files.Csv;
-import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.protocol.Slug;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +75,7 @@ final class WalletHistoryCommand implements Runnable {
             paramLabel = "KIND",
             completionCandidates = Kinds.class,
             description = "Only entries of this kind: ${COMPLETION-CANDIDATES}.")
-    private HistoryLine.@Nullable Kind kind;
+    private @Nullable Kind kind;
 
     @Mixin
     private PeriodOption period;
@@ -76,52 +86,109 @@ final class WalletHistoryCommand implements Runnable {
     @Mixin
     private Printer printer;
 
+    /** The values of {@code --kind}. */
+    enum Kind {
+        REWARD(HistoryAnswer.Kind.REWARD),
+        TRANSACTION(HistoryAnswer.Kind.TRANSACTION);
+
+        private final HistoryAnswer.Kind inApi;
+
+        Kind(HistoryAnswer.Kind inApi) {
+            this.inApi = inApi;
+        }
+    }
+
+    /**
+     * The lines of all pages that were read.
+     *
+     * @param omitted the fields that the peer is too old to give
+     */
+    private record History(
+            String address,
+            long indexedTo,
+            List<Answer<Line>> lines,
+            Optional<String> next,
+            Optional<List<String>> omitted) {}
+
     /** The values in lower case, for help and shell completion. */
     static final class Kinds implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Arrays.stream(HistoryLine.Kind.values()).map(Slug::of).iterator();
+            return Arrays.stream(Kind.values()).map(Slug::of).iterator();
         }
     }
 
     @Override
     public void run() {
         period.check();
-        String path = "/v1/accounts/" + WalletCommand.addressOf(wallet, peer.ask(client -> client.read("/v1/network")))
-                + "/history";
-        requireIndexed(path);
-        JsonNode history =
-                peer.ask(new History(path, isAll ? Integer.MAX_VALUE : count, Optional.ofNullable(kind), period)::read);
-        if (history.has("omitted")) {
+        String address = LedgerArguments.addressOf(
+                wallet, peer.query(PeerClient::network).addressPrefix());
+        requireIndexed(address);
+        History history = read(address, isAll ? Integer.MAX_VALUE : count);
+        if (history.omitted().isPresent()) {
             printer.message("warning: this peer is too old to tell senders, recipients and references; update it, or"
                     + " ask another peer");
         }
+        List<Line> lines = history.lines().stream().map(Answer::value).toList();
         if (printer.isJson()) {
             printer.json(history);
         } else if (isCsv) {
             printer.line(Csv.row(CSV_COLUMNS));
-            history.path("lines")
-                    .forEach(line -> printer.line(Csv.row(CSV_COLUMNS.stream()
-                            .map(column -> text(line.path(column)))
-                            .toList())));
+            lines.forEach(line -> printer.line(Csv.row(cells(line))));
         } else {
-            List<List<String>> rows = new ArrayList<>();
-            boolean hasReferences = history.path("lines").findValue("reference") != null;
-            history.path("lines").forEach(line -> rows.add(row(line, hasReferences)));
+            boolean hasReferences =
+                    lines.stream().anyMatch(line -> line.reference().isPresent());
             List<String> columns = new ArrayList<>(TABLE_COLUMNS);
             columns.addAll(hasReferences ? List.of("reference") : List.of());
-            printer.table(columns, rows);
+            printer.table(
+                    columns,
+                    lines.stream().map(line -> row(line, hasReferences)).toList());
+        }
+    }
+
+    private History read(String address, int wanted) {
+        HistoryPage page = page(
+                address,
+                new HistoryQuery(
+                        Optional.ofNullable(kind).map(only -> only.inApi),
+                        period.since(),
+                        period.until(),
+                        Math.min(wanted, HistoryQuery.COUNT_MAX),
+                        Optional.empty()));
+        long indexedTo = page.answer().value().indexedTo();
+        boolean hasParties = page.hasParties();
+        List<Answer<Line>> lines = new ArrayList<>(page.answer().parts(page.lines()));
+        while (page.next().isPresent() && lines.size() < wanted) {
+            page = page(address, page.next().get());
+            lines.addAll(page.answer().parts(page.lines()));
+        }
+        if (hasParties) {
+            return new History(address, indexedTo, lines, page.answer().value().next(), Optional.empty());
+        }
+        return new History(
+                address,
+                indexedTo,
+                lines.subList(0, Math.min(wanted, lines.size())),
+                Optional.empty(),
+                Optional.of(List.of("from", "to", "reference")));
+    }
+
+    private HistoryPage page(String address, HistoryQuery query) {
+        try {
+            return HistoryPage.read(peer.client(), address, query);
+        } catch (IOException e) {
+            throw Sending.failure(e, peer);
         }
     }
 
     /** Rationale: peers of earlier releases answer with the lines that they have indexed so far. */
-    private void requireIndexed(String path) {
-        long head = peer.ask(client -> client.find("/v1/head"))
-                .map(block -> block.path("height").asLong())
+    private void requireIndexed(String address) {
+        long head = peer.query(client -> client.find(PeerRoutes.HEAD.at()))
+                .map(HeadAnswer::height)
                 .orElse(0L);
-        LongSupplier indexed = () -> peer.ask(client -> client.read(path + "?count=1"))
-                .path("indexedTo")
-                .asLong();
+        LongSupplier indexed = () -> peer.answer(PeerRoutes.HISTORY.at(address).with("count", 1))
+                .value()
+                .indexedTo();
         if (WaitOption.within(
                         INDEX_TIMEOUT, () -> Optional.of(indexed.getAsLong()).filter(height -> height >= head))
                 .isEmpty()) {
@@ -133,36 +200,39 @@ final class WalletHistoryCommand implements Runnable {
         }
     }
 
-    private static List<String> row(JsonNode line, boolean hasReferences) {
-        String received = line.path("received").asText();
-        String sent = line.path("sent").asText();
+    private static List<String> row(Line line, boolean hasReferences) {
         List<String> row = new ArrayList<>(List.of(
-                line.path("height").asText(),
-                line.path("time").asText(),
-                line.path("kind").asText(),
-                received.equals("0") ? received : "+" + received,
-                sent.equals("0") ? sent : "-" + sent,
+                Long.toString(line.height()),
+                line.time().map(Instant::toString).orElse(""),
+                Slug.of(line.kind()),
+                (line.received() == 0 ? "" : "+") + line.received(),
+                (line.sent() == 0 ? "" : "-") + line.sent(),
                 counterparty(line),
-                line.path("id").asText()));
-        row.addAll(hasReferences ? List.of(line.path("reference").asText()) : List.of());
+                line.id().hex()));
+        row.addAll(hasReferences ? List.of(line.reference().orElse("")) : List.of());
         return row;
     }
 
-    private static String counterparty(JsonNode line) {
-        JsonNode to = line.path("to");
+    private static String counterparty(Line line) {
+        List<String> to = line.to().orElse(List.of());
         if (to.isEmpty()) {
-            return line.path("from").asText();
+            return line.from().orElse("");
         }
-        return to.get(0).asText() + (to.size() == 1 ? "" : " and " + (to.size() - 1) + " more");
+        return to.get(0) + (to.size() == 1 ? "" : " and " + (to.size() - 1) + " more");
     }
 
-    /** Separates several values by spaces. */
-    private static String text(JsonNode value) {
-        if (!value.isArray()) {
-            return value.asText();
-        }
-        List<String> values = new ArrayList<>();
-        value.forEach(element -> values.add(element.asText()));
-        return String.join(" ", values);
+    /** In the order of {@link #CSV_COLUMNS}. */
+    private static List<String> cells(Line line) {
+        return List.of(
+                Long.toString(line.height()),
+                Slug.of(line.kind()),
+                Long.toString(line.received()),
+                Long.toString(line.sent()),
+                line.id().hex(),
+                line.block().hex(),
+                line.time().map(Instant::toString).orElse(""),
+                line.from().orElse(""),
+                String.join(" ", line.to().orElse(List.of())),
+                line.reference().orElse(""));
     }
 }

@@ -11,17 +11,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.member.MembersAnswer;
 import org.kindling.cli.member.KnownInvitation.State;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -127,7 +135,7 @@ final class MemberNamesTest {
         for (int i = 0; i < 20; i++) {
             KnownInvitation invitation = invitation("Zoë \"" + i + "\"", 1 + i, HEIGHT);
             records.add(invitation);
-            byte[] damaged = ("\n" + invitation.json()).getBytes(StandardCharsets.UTF_8);
+            byte[] damaged = ("\n" + Json.write(invitation.json())).getBytes(StandardCharsets.UTF_8);
             damaged[1 + random.nextInt(damaged.length - 1)] = (byte) random.nextInt(256);
             Files.write(
                     records.file(),
@@ -142,7 +150,14 @@ final class MemberNamesTest {
 
     private PublicKey member(String name, String role) {
         PublicKey key = DevKeys.key("names", keys++).publicKey();
-        members.addObject().put("key", key.hex()).put("role", role).put("name", name);
+        members.addObject()
+                .put("key", key.hex())
+                .put("node", NodeId.of(key).hex())
+                .put("role", role)
+                .put("name", name)
+                .put("changes", 0)
+                .put("admitted", 0)
+                .put("withdrawn", false);
         return key;
     }
 
@@ -153,7 +168,14 @@ final class MemberNamesTest {
     }
 
     private Roster roster() {
-        return new Roster(JsonNodeFactory.instance.objectNode().put("addressPrefix", "kd"), answer, HEIGHT, recorded);
+        answer.putObject("rules").put("access", "private").put("adminsNeeded", 1);
+        NetworkAnswer network = new NetworkAnswer(
+                new NetworkId(Hash.ZERO), "club", "kd", 0, 0, 0, Optional.empty(), Instant.EPOCH, 0, Optional.empty());
+        try {
+            return new Roster(network, Json.readAnswer(answer.toString(), MembersAnswer.class), HEIGHT, recorded);
+        } catch (MalformedJsonException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private MemberNames names() {

@@ -8,6 +8,8 @@ import java.util.Optional;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.MailedText;
 import org.kindling.cli.support.Redaction;
+import org.kindling.cli.wallet.file.RecoveryWords;
+import org.kindling.cli.wallet.send.SignedFile;
 import org.kindling.protocol.MalformedException;
 
 /** Any pasted text is read or refused, and never crashes its reader. */

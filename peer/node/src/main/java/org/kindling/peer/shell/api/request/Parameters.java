@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.ledger.QueryTime;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.shell.disk.ChainPosition;

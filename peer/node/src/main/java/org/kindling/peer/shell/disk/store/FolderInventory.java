@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.kindling.files.ChecksummedFile;
 import org.kindling.files.FolderLock;
 import org.kindling.files.NodeKeyFile;
+import org.kindling.files.SpecFile;
 import org.kindling.peer.shell.disk.DiskReport;
 
 /**
@@ -22,7 +23,7 @@ import org.kindling.peer.shell.disk.DiskReport;
  */
 record FolderInventory(Path folder) {
     static final String KEY = NodeKeyFile.NAME;
-    static final String SPEC = "network.spec";
+    static final String SPEC = SpecFile.NAME;
     static final String BLOCKS = "blocks.log";
     static final String OWN = "own.log";
     static final String DROPPED = "dropped.list";

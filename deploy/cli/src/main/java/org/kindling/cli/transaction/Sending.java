@@ -1,0 +1,61 @@
+package org.kindling.cli.transaction;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.client.OutcomeUnknownException;
+import org.kindling.client.Receipt;
+import org.kindling.client.RefusedException;
+import org.kindling.client.SignedPayload;
+import org.kindling.client.TransactionSender;
+import org.kindling.client.http.ProblemException;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.ledger.Transaction;
+
+/** Submits signed transactions for a command, and says what its user must do after a failure. */
+public final class Sending {
+    private Sending() {}
+
+    public static SubmitAnswer send(Transaction transaction, PeerOption peer, TokenOption token) {
+        return send(new SignedPayload(transaction, Optional.empty()), peer, token)
+                .transaction();
+    }
+
+    /** Does not wait for a peer that is busy or not running: its user is there to decide. */
+    public static Receipt send(SignedPayload payload, PeerOption peer, TokenOption token) {
+        try {
+            return new TransactionSender(peer.client(token), Duration.ZERO).send(payload);
+        } catch (IOException e) {
+            throw failure(e, peer);
+        }
+    }
+
+    /** As {@link PeerOption#failure}, also for the exceptions of {@link TransactionSender}. */
+    public static CommandFailed failure(IOException error, PeerOption peer) {
+        if (error instanceof RefusedException refused) {
+            return new CommandFailed(ExitCode.REFUSED, String.valueOf(refused.getMessage()), refused)
+                    .because(Slug.of(refused.reason()));
+        }
+        if (error instanceof OutcomeUnknownException unknown && unknown.getCause() instanceof IOException last) {
+            CommandFailed failure = peer.failure(last);
+            String id = unknown.id().hex();
+            return new CommandFailed(
+                    failure.exitCode(),
+                    failure.getMessage() + "; transaction " + id
+                            + " may still have been accepted: before you repeat the command, look at: kindling tx "
+                            + id,
+                    unknown);
+        }
+        return peer.failure(error);
+    }
+
+    /** The peer's refusal, if that is what has failed. */
+    public static Optional<ProblemException> refusal(CommandFailed failure) {
+        return failure.getCause() instanceof ProblemException refused ? Optional.of(refused) : Optional.empty();
+    }
+}

@@ -1,0 +1,89 @@
+package org.kindling.cli.wallet;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.json.Answer;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.StakeAnswer;
+import org.kindling.api.status.OwnValidatorStatus;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.Memberships;
+import org.kindling.cli.support.Printer;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling wallet balance}. */
+@Command(
+        name = "balance",
+        description = "Show the balance of a wallet or an address; for a wallet also its stake on its own key.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling wallet balance alice.wallet --data me")
+final class WalletBalanceCommand implements Runnable {
+    @Parameters(paramLabel = "FILE|ADDRESS")
+    private String wallet;
+
+    @Mixin
+    private PeerOption peer;
+
+    @Mixin
+    private Printer printer;
+
+    private record Result(
+            @JsonInline Answer<AccountAnswer> account,
+            @JsonInline Optional<OwnStake> stake) {}
+
+    /** @param isGuilty null if the peer is too old to tell */
+    private record OwnStake(long staked, @Nullable Boolean isGuilty) {}
+
+    @Override
+    public void run() {
+        NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
+        String prefix = network.addressPrefix();
+        Optional<PublicKey> key = LedgerArguments.isAddress(prefix, wallet)
+                ? Optional.empty()
+                : Optional.of(WalletFile.publicKey(Path.of(wallet)));
+        String address = key.map(Address::of)
+                .orElseGet(() -> LedgerArguments.parse(prefix, wallet))
+                .text(prefix);
+        Answer<AccountAnswer> account = peer.answer(PeerRoutes.ACCOUNT.at(address));
+        // Empty in a network without validators, and for an address, whose public key is unknown.
+        Optional<StakeAnswer> stake =
+                key.flatMap(own -> peer.query(client -> client.find(PeerRoutes.STAKE.at(address, own.hex()))));
+        if (printer.isJson()) {
+            printer.json(new Result(
+                    account,
+                    stake.map(own -> new OwnStake(own.staked(), own.isGuilty().orElse(null)))));
+            return;
+        }
+        printer.line(Long.toString(account.value().balance()));
+        stake.ifPresent(own -> explain(own, Memberships.hasMembers(network)));
+    }
+
+    private void explain(StakeAnswer stake, boolean areAppointed) {
+        if (stake.staked() > 0 && !areAppointed) {
+            printer.message("and " + stake.staked()
+                    + " units staked on its own key; unstake them with 'kindling wallet unstake'");
+        }
+        Optional<OwnValidatorStatus> silent = peer.read(PeerRoutes.STATUS)
+                .validator()
+                .filter(running -> running.key().equals(stake.validator()) && !running.votes());
+        if (silent.isPresent()) {
+            printer.message("its validator " + silent.get().words() + "; "
+                    + silent.get().remedy().orElse(""));
+        } else if (stake.isGuilty().orElse(false)) {
+            printer.message(
+                    (areAppointed ? "its own key never votes again" : "half of the stake on its own key is lost")
+                            + ": the key was proven to have signed two contradicting votes");
+        }
+    }
+}

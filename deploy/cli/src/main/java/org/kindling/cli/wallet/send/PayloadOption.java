@@ -1,0 +1,130 @@
+package org.kindling.cli.wallet.send;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FileHash;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PaymentReference;
+import picocli.CommandLine.Option;
+
+/** What a transaction contains; exactly one of these options. */
+final class PayloadOption {
+    @Option(names = "--to", paramLabel = "ADDRESS=UNITS", description = "Recipient and amount; may be repeated.")
+    private @Nullable List<String> payments;
+
+    @Option(
+            names = "--record",
+            paramLabel = "FILE",
+            description = "Store the content of this file in the ledger, at most 60 KiB.")
+    private @Nullable Path record;
+
+    @Option(
+            names = {"--notarize", "--notarise"},
+            paramLabel = "FILE",
+            description = "Store the SHA-256 hash of this file in the ledger.")
+    private @Nullable Path notarized;
+
+    @Option(
+            names = "--payment",
+            paramLabel = "ID",
+            description = "Add --reference to this payment, which the wallet made earlier without one.")
+    private @Nullable String earlier;
+
+    private @Nullable Payload fromFile;
+
+    /** The payment of the wallet to which {@code --reference} belongs, if it was made earlier. */
+    Optional<Hash> earlierPayment() {
+        return Optional.ofNullable(earlier).map(LedgerArguments::transactionId);
+    }
+
+    /**
+     * Reads the file of {@code --record} or {@code --notarize}. Call this before a peer is asked and the wallet is
+     * locked, because a file may be invalid or take minutes.
+     */
+    void readFile(Optional<String> reference) {
+        if (reference.isPresent() && (record != null || notarized != null)) {
+            throw new CommandFailed(ExitCode.USAGE, "--reference says what a payment is for; use it with --to");
+        }
+        if (record != null) {
+            fromFile = new Payload.Inscription(Bytes.wrap(read(record)));
+        } else if (notarized != null) {
+            fromFile = new Payload.Notarisation(hash(notarized));
+        }
+    }
+
+    /**
+     * The payload, after {@link #readFile}.
+     *
+     * @param prefix of the addresses of the network
+     * @param reference what the payment is for
+     */
+    Payload payload(String prefix, Optional<String> reference) {
+        if (fromFile != null) {
+            return fromFile;
+        }
+        Optional<Hash> payment = earlierPayment();
+        if (payment.isPresent()) {
+            return new PaymentReference(
+                            payment.get(),
+                            reference.orElseThrow(() -> new CommandFailed(
+                                    ExitCode.USAGE, "say with --reference TEXT what this payment is for")))
+                    .inscription();
+        }
+        try {
+            List<Payment> transfers = new ArrayList<>();
+            for (String text : payments == null ? List.<String>of() : payments) {
+                transfers.add(payment(prefix, text));
+            }
+            return new Payload.Transfer(transfers);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new CommandFailed(ExitCode.USAGE, "invalid transaction: " + e.getMessage(), e);
+        }
+    }
+
+    private static Payment payment(String prefix, String text) {
+        int equals = text.indexOf('=');
+        if (equals < 1 || !text.substring(equals + 1).matches("[0-9]{1,16}")) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' is not ADDRESS=UNITS, such as " + prefix + "1…=25");
+        }
+        return new Payment(
+                LedgerArguments.parse(prefix, text.substring(0, equals)),
+                LedgerArguments.amount(Long.parseLong(text.substring(equals + 1))));
+    }
+
+    private static Hash hash(Path file) {
+        try {
+            return FileHash.sha256(file);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        }
+    }
+
+    private static byte[] read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(Payload.Inscription.BYTES_MAX + 1);
+            if (content.length == 0 || content.length > Payload.Inscription.BYTES_MAX) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "'" + file + "' has " + (content.length == 0 ? 0 : Math.max(content.length, Files.size(file)))
+                                + " bytes; a record has 1 to " + Payload.Inscription.BYTES_MAX
+                                + ". For a larger file, store its hash with --notarize");
+            }
+            return content;
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        }
+    }
+}

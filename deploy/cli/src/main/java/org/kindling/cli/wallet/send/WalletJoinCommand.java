@@ -1,0 +1,81 @@
+package org.kindling.cli.wallet.send;
+
+import java.nio.file.Path;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.member.Appointment;
+import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.FeeOption;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MemberRole;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling wallet join}: makes the owner of a wallet a member, who may write in a community network. */
+@Command(
+        name = "join",
+        description = {
+            "Use an invitation to a community network for this wallet, which may then pay and store records.",
+            "In a private network this is not needed: there the peers are members."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling wallet join my.wallet kindling:… --data me --wait final")
+public final class WalletJoinCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "Wallet that joins.")
+    private Path wallet;
+
+    @Parameters(index = "1", paramLabel = "CAPSULE|FILE", description = "The invitation, or a file that contains it.")
+    private String invitation;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private FeeOption price;
+
+    @Mixin
+    private PeerOption peer;
+
+    @Mixin
+    private TokenOption token;
+
+    @Mixin
+    private WaitTargetOption waiting;
+
+    @Option(
+            names = "--force",
+            description =
+                    "Join as a validator although no peer is ready to vote with this wallet, even if finality may stop for good.")
+    private boolean isForced;
+
+    private record Result(Hash id) {}
+
+    @Override
+    public void run() {
+        waiting.requireReachable(peer);
+        KeyPair key = passphrase.read(wallet);
+        Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
+        if (credential.grant().content().role() == MemberRole.VALIDATOR) {
+            Appointment.check(key.publicKey(), peer, token, printer, isForced);
+        }
+        Hash id = price.send(key, new Payload.Join(credential), peer, token).id();
+        printer.message("logged by the peer; the wallet may write once this is in a block");
+        try {
+            waiting.untilReported(id, peer, printer);
+        } finally {
+            printer.result(new Result(id), id.hex());
+        }
+    }
+}

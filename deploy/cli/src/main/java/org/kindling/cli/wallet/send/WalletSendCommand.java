@@ -1,0 +1,158 @@
+package org.kindling.cli.wallet.send;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.problem.ProblemDetails;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.client.PeerClient;
+import org.kindling.client.Receipt;
+import org.kindling.client.SignedPayload;
+import org.kindling.client.TransactionSigner;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.wallet.NodeKey;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code kindling wallet send}: signs a transaction in this process, so that the key never leaves it, and submits it to
+ * a running peer.
+ */
+@Command(
+        name = "send",
+        description = "Send units to one or more addresses, or store a record in the ledger.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling wallet send alice.wallet --to kd1…=25 --data me --wait final",
+            "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
+            "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
+            "  kindling wallet send a.wallet --notarize a.pdf --data me --wait available:6",
+            "  kindling wallet send alice.wallet --record note.txt --data me",
+            "  kindling wallet send me --notarize a.pdf --data me      in a private network: signed by the peer itself"
+        })
+public final class WalletSendCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Parameters(
+            paramLabel = "FILE|DIR",
+            description = "Wallet that pays, or the data directory of a peer, whose node key then signs.")
+    private Path wallet;
+
+    @ArgGroup(multiplicity = "1")
+    private PayloadOption content;
+
+    @Mixin
+    private ReferenceOption reference;
+
+    @Option(
+            names = "--fee",
+            paramLabel = "UNITS",
+            converter = Count.FromZero.class,
+            description = "Fee for the producer of the block (default: the lowest that the peer accepts).")
+    private @Nullable Long fee;
+
+    @Option(
+            names = "--nonce",
+            paramLabel = "N",
+            converter = Count.FromZero.class,
+            description = "Nonce of the transaction (default: the next after all waiting transactions of the wallet).")
+    private @Nullable Long nonce;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private FeeOption price;
+
+    @Mixin
+    private Submission submission;
+
+    @Override
+    public void run() {
+        content.readFile(reference.text());
+        KeyPair key = passphrase.readAny(wallet);
+        submission.prepare(printer);
+        Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
+        submission.finish(
+                result,
+                printer,
+                payment ->
+                        "kindling wallet send " + ShellWord.of(wallet) + " --payment " + payment + " --reference TEXT");
+    }
+
+    /** With {@code --nonce}, signs again to replace a waiting transaction that pays no fee. */
+    private Submission.Result submit(KeyPair key) {
+        try {
+            return new Submission.Result(submission.submit(client -> sign(client, key, UnaryOperator.identity())));
+        } catch (CommandFailed e) {
+            ProblemDetails conflict = Sending.refusal(e)
+                    .map(ProblemException::problem)
+                    .filter(problem -> nonce != null && problem.rivalFee().equals(Optional.of(0L)))
+                    .orElseThrow(() -> e);
+            long rivalExpiry = conflict.rivalExpiry().orElse(0L);
+            Receipt receipt = submission.submit(client -> sign(client, key, own -> own.replacing(0, rivalExpiry)));
+            conflict.rival().ifPresent(rival -> printer.message("it replaces transaction " + rival.hex()));
+            return new Submission.Result(receipt, conflict.rival(), Optional.empty());
+        }
+    }
+
+    private SignedPayload sign(PeerClient client, KeyPair key, UnaryOperator<TransactionSigner> change)
+            throws IOException {
+        NetworkAnswer network = client.network();
+        Payload payload = content.payload(network.addressPrefix(), reference.text());
+        if (content.earlierPayment().isPresent()) {
+            requireWithoutReference(
+                    client,
+                    content.earlierPayment().get(),
+                    Address.of(key.publicKey()).text(network.addressPrefix()));
+        }
+        TransactionSigner next = price.next(client, network, key);
+        TransactionSigner numbered = nonce == null ? next : next.withNonce(nonce);
+        return SignedPayload.of(
+                payload,
+                reference.text(),
+                change.apply(numbered),
+                numbered.follower(next),
+                (signer, part) -> price.sign(signer, part, fee));
+    }
+
+    /** Rationale: only the first reference by the sender of a payment counts; another one would cost a fee in vain. */
+    private static void requireWithoutReference(PeerClient client, Hash id, String sender) throws IOException {
+        TransactionAnswer found = client.transaction(id)
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.REFUSED, "the peer does not know transaction " + id.hex() + "; nothing was sent"));
+        TransactionSummary payment = found.transaction()
+                .filter(own -> !own.payments().isEmpty() && own.sender().equals(sender))
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.REFUSED,
+                        "transaction " + id.hex() + " is no payment by this wallet; nothing was sent"));
+        if (payment.reference().isPresent()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "this payment already has the reference '"
+                            + payment.reference().get() + "', which cannot be changed; nothing was sent");
+        }
+    }
+}

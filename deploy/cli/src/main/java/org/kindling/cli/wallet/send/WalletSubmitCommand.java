@@ -1,0 +1,106 @@
+package org.kindling.cli.wallet.send;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.kindling.api.chain.Confirmation;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.SecretFile;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.client.PeerClient;
+import org.kindling.client.Receipt;
+import org.kindling.client.SignedPayload;
+import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.MalformedException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling wallet submit}: submits a transaction that was signed with {@code wallet sign}. */
+@Command(
+        name = "submit",
+        description = "Submit a transaction that was signed elsewhere with 'wallet sign'.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling wallet submit payment.tx --data me --wait final")
+public final class WalletSubmitCommand implements Runnable {
+    private static final Set<String> WRONG_EXPIRY =
+            Set.of(Fault.TRANSACTION_EXPIRED.slug(), Fault.TRANSACTION_EXPIRES_TOO_LATE.slug());
+
+    @Mixin
+    private Printer printer;
+
+    @Parameters(paramLabel = "FILE", description = "Output of 'wallet sign'; - is standard input.")
+    private Path file;
+
+    @Mixin
+    private Submission submission;
+
+    @Override
+    public void run() {
+        SignedFile signed = withAlternatives(read(file));
+        submission.prepare(printer);
+        submission.finish(
+                new Submission.Result(submit(signed)),
+                printer,
+                payment -> "kindling wallet sign WALLET --payment " + payment + " --reference TEXT");
+    }
+
+    private Receipt submit(SignedFile signed) {
+        try {
+            return submission.submit(client -> choose(signed, client));
+        } catch (CommandFailed e) {
+            if (Sending.refusal(e)
+                    .filter(refused -> WRONG_EXPIRY.contains(refused.fault()))
+                    .isPresent()) {
+                throw new CommandFailed(
+                        e.exitCode(),
+                        e.getMessage() + "; sign it again with the present height of the chain: kindling wallet sign …"
+                                + " --height " + submission.height(),
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /** An alternative that the peer knows comes first, so that a repeated command reports the same transaction. */
+    private static SignedPayload choose(SignedFile signed, PeerClient client) throws IOException {
+        if (signed.alternatives().size() == 1) {
+            return signed.alternatives().get(0);
+        }
+        for (SignedPayload alternative : signed.alternatives()) {
+            if (client.transaction(alternative.transaction().id())
+                    .filter(known -> known.status() != Confirmation.DROPPED)
+                    .isPresent()) {
+                return alternative;
+            }
+        }
+        return signed.at(client.head().height());
+    }
+
+    /** Alternatives count only if they begin with this transaction: the file may be left from another one. */
+    private SignedFile withAlternatives(SignedFile signed) {
+        Path beside = SignedFile.alternativesOf(file);
+        SignedFile all = Files.isRegularFile(beside) ? read(beside) : signed;
+        return all.alternatives().get(0).equals(signed.alternatives().get(0)) ? all : signed;
+    }
+
+    private static SignedFile read(Path file) {
+        try {
+            return SignedFile.parse(TextFile.decode(SecretFile.bytes(file, SignedFile.BYTES_MAX)));
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        } catch (IllegalArgumentException | MalformedException e) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + file
+                            + "' is not a signed transaction, or its lines were changed; create one with: kindling wallet sign",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package org.kindling.cli.wallet.stake;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.kindling.api.ledger.StakeAnswer;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code kindling wallet withdraw}: returns unstaked units to the wallet. */
+@Command(
+        name = "withdraw",
+        description = "Return all unstaked units to the wallet whose lock period is over.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling wallet withdraw alice.wallet --data me",
+            "  kindling wallet withdraw alice.wallet --on validator-1.wallet --data me"
+        })
+public final class WalletWithdrawCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Mixin
+    private StakeTransactions order;
+
+    private record Result(List<Sent> transactions) {}
+
+    private record Sent(Hash id, long withdrawn) {}
+
+    @Override
+    public void run() {
+        List<StakeAnswer.Leaving> free = new ArrayList<>();
+        List<StakeAnswer.Leaving> locked = new ArrayList<>();
+        for (StakeAnswer.Leaving part : order.holding().leaving()) {
+            (part.secondsLeft() == 0 ? free : locked).add(part);
+        }
+        if (free.isEmpty()) {
+            throw nothingToWithdraw(locked);
+        }
+        List<Sent> transactions = new ArrayList<>();
+        try {
+            free.forEach(part -> transactions.add(withdraw(part)));
+        } finally {
+            // If one fails, the earlier ones are submitted nevertheless.
+            if (printer.isJson() && !transactions.isEmpty()) {
+                printer.json(new Result(transactions));
+            } else {
+                transactions.forEach(sent -> printer.line(sent.id().hex()));
+            }
+        }
+        transactions.forEach(sent -> order.await(sent.id(), printer));
+    }
+
+    private Sent withdraw(StakeAnswer.Leaving part) {
+        long due = part.due();
+        Hash id = order.submit(
+                new Payload.Withdrawal(order.validator(), Height.of(part.unstakedAt()), LedgerArguments.amount(due)));
+        printer.message("logged by the peer: " + due + " units" + loss(part) + " return to the wallet");
+        return new Sent(id, due);
+    }
+
+    private static String loss(StakeAnswer.Leaving part) {
+        long units = part.units();
+        return part.due() == units
+                ? ""
+                : " of " + units + " (the rest was lost, because the validator was proven to have voted twice)";
+    }
+
+    private CommandFailed nothingToWithdraw(List<StakeAnswer.Leaving> locked) {
+        if (locked.isEmpty()) {
+            return new CommandFailed(
+                    ExitCode.REFUSED,
+                    "this wallet has no unstaked units to withdraw; to unstake some: kindling wallet unstake "
+                            + ShellWord.of(order.wallet()) + " UNITS" + order.validatorOption());
+        }
+        StakeAnswer.Leaving next = locked.get(locked.size() - 1);
+        return new CommandFailed(
+                ExitCode.NOT_READY,
+                "all units are still locked; the next " + next.due() + " are free in about "
+                        + Durations.approximate(Duration.ofSeconds(next.secondsLeft())));
+    }
+}

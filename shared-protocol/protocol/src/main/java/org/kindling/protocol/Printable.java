@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class Printable {
     private static final int REPLACEMENT = '?';
+    private static final int ASCII_MAX = 0x7F;
     private static final String ELLIPSIS = "…";
 
     /**
@@ -31,20 +32,6 @@ public final class Printable {
         0xFFFB, 0x110BD, 0x110BD, 0x110CD, 0x110CD, 0x13430, 0x13438, 0x1BCA0, 0x1BCA3, 0x1D173, 0x1D17A, 0xE0001,
         0xE0001, 0xE0020, 0xE007F
     };
-
-    /** Joiners, the Mongolian vowel separator, and the visible signs that Unicode counts as format characters. */
-    private static final String OF_SCRIPTS =
-            "\\u200C\\u200D\\u180E\\u0600-\\u0605\\u06DD\\u070F\\u0890\\u0891\\u08E2\\x{110BD}\\x{110CD}";
-
-    /** The flag of a region (Unicode TS 51, annex C), whose tags would hide text anywhere else. */
-    private static final String FLAG = "\\x{1F3F4}[\\x{E0030}-\\x{E0039}\\x{E0061}-\\x{E007A}]{3,7}\\x{E007F}";
-
-    private static final Pattern FLAG_OR_HARMFUL =
-            Pattern.compile("(" + FLAG + ")|[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}&&[^" + OF_SCRIPTS + "]]");
-
-    /** Hints for line breaks and direction that come along with copied text. */
-    private static final Pattern HINTS =
-            Pattern.compile("[\\u00AD\\u061C\\u200B\\u200E\\u200F\\u202A-\\u202C\\u2060\\u2066-\\u2069\\uFEFF]");
 
     private Printable() {}
 
@@ -60,10 +47,31 @@ public final class Printable {
 
     /** The text with a replacement for each character that {@link #line} does not keep. */
     public static String escaped(String text, UnaryOperator<String> replacement) {
-        return FLAG_OR_HARMFUL
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null ? replacement.apply(found.group()) : found.group()));
+        if (!isAscii(text)) {
+            return Unicode.FLAG_OR_HARMFUL
+                    .matcher(text)
+                    .replaceAll(found -> Matcher.quoteReplacement(
+                            found.group(1) == null ? replacement.apply(found.group()) : found.group()));
+        }
+        StringBuilder escaped = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (Character.isISOControl(character)) {
+                escaped.append(replacement.apply(String.valueOf(character)));
+            } else {
+                escaped.append(character);
+            }
+        }
+        return escaped.toString();
+    }
+
+    private static boolean isAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > ASCII_MAX) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether {@link #line} keeps the text as it is. */
@@ -76,7 +84,9 @@ public final class Printable {
      * it, no-break spaces included.
      */
     public static String typed(String text) {
-        String seen = Normalizer.normalize(HINTS.matcher(text).replaceAll(""), Normalizer.Form.NFC);
+        String seen = isAscii(text)
+                ? text
+                : Normalizer.normalize(Unicode.HINTS.matcher(text).replaceAll(""), Normalizer.Form.NFC);
         int from = 0;
         int to = seen.length();
         while (from < to && isSpace(seen.charAt(from))) {
@@ -122,5 +132,24 @@ public final class Printable {
     private static boolean isPrintable(int character) {
         int found = Arrays.binarySearch(UNPRINTABLE, character);
         return found < 0 && (-found - 1) % 2 == 0;
+    }
+
+    /** Loaded only for text beyond ASCII. Rationale: these and the normaliser add 50 classes to a short command. */
+    private static final class Unicode {
+        /** Joiners, the Mongolian vowel separator, and the visible signs that Unicode counts as format characters. */
+        private static final String OF_SCRIPTS =
+                "\\u200C\\u200D\\u180E\\u0600-\\u0605\\u06DD\\u070F\\u0890\\u0891\\u08E2\\x{110BD}\\x{110CD}";
+
+        /** The flag of a region (Unicode TS 51, annex C), whose tags would hide text anywhere else. */
+        private static final String FLAG = "\\x{1F3F4}[\\x{E0030}-\\x{E0039}\\x{E0061}-\\x{E007A}]{3,7}\\x{E007F}";
+
+        private static final Pattern FLAG_OR_HARMFUL =
+                Pattern.compile("(" + FLAG + ")|[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}&&[^" + OF_SCRIPTS + "]]");
+
+        /** Hints for line breaks and direction that come along with copied text. */
+        private static final Pattern HINTS =
+                Pattern.compile("[\\u00AD\\u061C\\u200B\\u200E\\u200F\\u202A-\\u202C\\u2060\\u2066-\\u2069\\uFEFF]");
+
+        private Unicode() {}
     }
 }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.kindling.api.json.Json;
 import org.kindling.cli.settings.OptionOrigin;
 import org.kindling.cli.settings.Settings;
@@ -32,15 +31,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Failures {
     private static final String JSON = "--json";
-    private static final Pattern JSON_ON = Pattern.compile("--json(=(?i:true))?");
-    private static final Pattern OPTION_NAME = Pattern.compile("--?[a-zA-Z][a-zA-Z-]{0,30}");
-    private static final Pattern COMMAND_NAME = Pattern.compile("[a-zA-Z-]{1,20}");
+    private static final String OPTION_NAME = "--?[a-zA-Z][a-zA-Z-]{0,30}";
+    private static final String COMMAND_NAME = "[a-zA-Z-]{1,20}";
 
     /** A key or an id, which looks like a seed or a token. */
-    private static final Pattern HEX = Pattern.compile("\\p{XDigit}{64}");
+    private static final String HEX = "\\p{XDigit}{64}";
 
     /** The label of a value that cannot be a key or an id. */
-    private static final Pattern FILE_LABEL = Pattern.compile("(?!.*(KEY|ID|NODE|NAME)).*(FILE|DIR|COPY|WALLET).*");
+    private static final String FILE_LABEL = "(?!.*(KEY|ID|NODE|NAME)).*(FILE|DIR|COPY|WALLET).*";
 
     /** Whether the command of this process has {@code --json}; for what ends it from outside. */
     private static volatile boolean isProcessJson;
@@ -51,8 +49,8 @@ public final class Failures {
 
     /** Called before the arguments are parsed. */
     public static void expect(List<String> arguments) {
-        isProcessJson = arguments.stream().anyMatch(JSON_ON.asMatchPredicate())
-                || Settings.isOn(System.getenv("KINDLING_JSON"));
+        isProcessJson =
+                arguments.stream().anyMatch(Failures::isJsonOn) || Settings.isOn(System.getenv("KINDLING_JSON"));
     }
 
     /** Called before the command runs. */
@@ -150,11 +148,10 @@ public final class Failures {
             if (value != null) {
                 all.addAll(value instanceof Collection<?> several ? several : List.of(value));
             }
-            boolean mayBeId =
-                    !isUsage && !FILE_LABEL.matcher(argument.paramLabel()).matches();
+            boolean mayBeId = !isUsage && !argument.paramLabel().matches(FILE_LABEL);
             all.stream()
                     .map(String::valueOf)
-                    .filter(text -> !mayBeId || !HEX.matcher(text).matches())
+                    .filter(text -> !mayBeId || !text.matches(HEX))
                     .forEach(values::add);
         }
         return values;
@@ -172,7 +169,7 @@ public final class Failures {
         List<String> given = new ArrayList<>(arguments);
         Optional.ofNullable(error.getValue()).ifPresent(given::add);
         SecretArguments secrets = new SecretArguments(given);
-        boolean isJson = arguments.stream().anyMatch(JSON_ON.asMatchPredicate()) || isJsonSet(command, arguments);
+        boolean isJson = arguments.stream().anyMatch(Failures::isJsonOn) || isJsonSet(command, arguments);
         if (error.getCause() instanceof CommandFailed failure) {
             return print(failure, "", err, secrets, isJson);
         }
@@ -199,10 +196,10 @@ public final class Failures {
     /** Repeats only names of options, commands and files. Rationale: any other word may be a passphrase. */
     private static String unknown(CommandLine command, List<String> unmatched) {
         String name = name(unmatched);
-        if (OPTION_NAME.matcher(name).matches()) {
+        if (name.matches(OPTION_NAME)) {
             return "Unknown option: '" + name + "'";
         }
-        if (!command.getSubcommands().isEmpty() && COMMAND_NAME.matcher(name).matches()) {
+        if (!command.getSubcommands().isEmpty() && name.matches(COMMAND_NAME)) {
             return "Unknown command: '" + name + "'";
         }
         String first = unmatched.get(0);
@@ -232,6 +229,10 @@ public final class Failures {
         return option != null
                 && !arguments.contains(JSON + "=false")
                 && Settings.isOn(Settings.of(command.getCommandSpec()).defaultValue(option));
+    }
+
+    private static boolean isJsonOn(String argument) {
+        return argument.equals(JSON) || (argument.startsWith(JSON) && argument.equalsIgnoreCase(JSON + "=true"));
     }
 
     private static boolean isJson(CommandLine command) {

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
@@ -45,7 +44,7 @@ public final class Settings implements IDefaultValueProvider {
     /** Separates the values of an option that takes several. */
     public static final String LIST = "\\s*,\\s*";
 
-    private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
+    private static final String QUOTED = "([\"']).*\\1";
 
     private static final String LOG_VARIABLE = "KINDLING_LOG";
     private static final List<String> LOG_LEVELS = List.of("error", "warn", "info", "debug");
@@ -218,15 +217,21 @@ public final class Settings implements IDefaultValueProvider {
 
     /** One warning for each unknown setting. */
     public List<String> warnings(CommandLine root) {
+        Set<String> named = new TreeSet<>();
+        for (String name : environment.keySet()) {
+            if (name.startsWith("KINDLING_")) {
+                named.add(name);
+            }
+        }
+        if (named.isEmpty() && file.isEmpty()) {
+            return ignored;
+        }
         Map<String, OptionSpec> keys = new TreeMap<>();
         Set<String> variables = new TreeSet<>(List.of(FILE_VARIABLE, LOG_VARIABLE, LAUNCHER_VARIABLE));
         collect(root, keys, variables);
+        named.removeAll(variables);
         List<String> warnings = new ArrayList<>(ignored);
-        for (String name : new TreeSet<>(environment.keySet())) {
-            if (name.startsWith("KINDLING_") && !variables.contains(name)) {
-                warnings.add("unknown setting " + name + " in the environment");
-            }
-        }
+        named.forEach(name -> warnings.add("unknown setting " + name + " in the environment"));
         warnings.addAll(warnings(file, keys, "the settings file"));
         if (environment.containsKey(LOG_VARIABLE) && logLevel().isEmpty()) {
             warnings.add(LOG_VARIABLE + " is '" + environment.get(LOG_VARIABLE) + "', which is not one of "
@@ -258,7 +263,7 @@ public final class Settings implements IDefaultValueProvider {
                 warnings.add("unknown setting '" + line + "' in " + place);
             } else if (value.contains(NEXT) && !option.isMultiValue()) {
                 warnings.add("several lines of " + place + " set '" + line + "'; only the last one counts");
-            } else if (QUOTED.matcher(value).matches()) {
+            } else if (value.matches(QUOTED)) {
                 warnings.add("the quotation marks around '" + line + "' in " + place + " are part of its value");
             } else if (value.contains("${") && option.type() == Path.class && !new File(value).exists()) {
                 warnings.add("'${…}' in '" + line + "' in " + place + " is not replaced; write the path in full");

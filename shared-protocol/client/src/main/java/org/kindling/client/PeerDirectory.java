@@ -47,7 +47,12 @@ public record PeerDirectory(Path path) {
                     "another peer than that of '" + path + "' answers at " + url + "; restart the peer: " + start(),
                     null);
         }
-        return new Location(url, token);
+        try {
+            return new Location(url, token);
+        } catch (IllegalArgumentException damaged) {
+            // The peer refuses the request, as with any other wrong token.
+            return new Location(url, "");
+        }
     }
 
     private String read(String name) throws UnreachableException {

@@ -89,7 +89,15 @@ public final class TrackerAdminOption {
                 .toLowerCase(Locale.ROOT);
         requireRunning(data);
         String url = read(data, TrackerAdministration.URL_FILE, "the tracker is still starting; try again");
-        return new RouteClient(url, stored, ServerKind.TRACKER);
+        try {
+            return new RouteClient(url, stored, ServerKind.TRACKER);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + data.resolve(TrackerAdministration.TOKEN_FILE)
+                            + "' contains no token; restart the tracker, which creates a new one",
+                    e);
+        }
     }
 
     /**

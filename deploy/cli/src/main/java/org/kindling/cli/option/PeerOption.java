@@ -6,7 +6,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
@@ -17,14 +16,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.PeerClient;
-import org.kindling.client.PeerDirectory;
 import org.kindling.client.http.RouteClient;
-import org.kindling.files.FileFailure;
-import org.kindling.files.TextFile;
-import org.kindling.peer.shell.api.ApiClient;
-import org.kindling.peer.shell.api.ApiException;
-import org.kindling.peer.shell.disk.store.PeerFolder;
-import org.kindling.protocol.identity.NodeId;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -37,7 +29,7 @@ import picocli.CommandLine.Spec;
  * is used.
  */
 public final class PeerOption {
-    private static final String TOKEN_FILE = "api.token";
+    private static final int PORT_MAX = 65_535;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -130,65 +122,12 @@ public final class PeerOption {
         T run(PeerClient client) throws IOException;
     }
 
-    /** As {@link #query(Query)}, with the untyped client. */
-    public <T> T ask(Question<T> question) {
-        return untyped(question, new ApiClient(url(), ""));
-    }
-
-    /**
-     * Like {@link #ask}, with authorisation to make changes.
-     *
-     * @param token takes precedence over the token in the data directory
-     */
-    public <T> T change(TokenOption token, Question<T> question) {
-        Optional<Path> folder = folder();
-        String url = url();
-        if (token.token().isPresent()) {
-            return untyped(question, new ApiClient(url, token.token().get()));
-        }
-        Path directory = folder.orElseThrow(() -> new CommandFailed(
-                ExitCode.USAGE,
-                "the peer at " + url
-                        + " accepts changes only with its token; name a file that contains it with --token-file FILE"));
-        String apiToken = read(directory, TOKEN_FILE).toLowerCase(Locale.ROOT);
-        requireSamePeer(directory, url);
-        return untyped(question, new ApiClient(url, apiToken));
-    }
-
-    /** Rationale: after a crash another peer may listen on the same port, and must not receive the token. */
-    private void requireSamePeer(Path folder, String url) {
-        String answering = ask(client -> client.read("/v1/status")).path("node").asText();
-        if (!PeerFolder.nodeId(folder).map(NodeId::hex).equals(Optional.of(answering))) {
-            throw new CommandFailed(
-                    ExitCode.NOT_READY,
-                    "another peer than that of '" + folder + "' answers at " + url
-                            + "; restart the peer: kindling peer --data " + ShellWord.of(folder));
-        }
-    }
-
-    private <T> T untyped(Question<T> question, ApiClient client) {
-        try {
-            return question.ask(client);
-        } catch (ApiException e) {
-            throw new CommandFailed(CommandFailed.exitCode(e.status()), e.getMessage() + " (" + e.slug() + ")", e);
-        } catch (IOException e) {
-            Optional<Path> stopped = folder().filter(directory ->
-                    e.getCause() instanceof ConnectException && PeerFolderProbe.hasPeer(directory));
-            String message = stopped.map(PeerOption::notRunning).orElse(String.valueOf(e.getMessage()));
-            throw new CommandFailed(ExitCode.NOT_READY, message, e);
-        }
-    }
-
     private static String notRunning(Path folder) {
         return "the peer in '" + folder + "' is not running; start it: kindling peer --data " + ShellWord.of(folder)
                 + (new StoredOptions(folder).exists() ? "" : " (with --validator, --mine and --tracker as before)");
     }
 
     private String url() {
-        Optional<Path> folder = folder();
-        if (folder.isPresent()) {
-            return read(folder.get(), PeerDirectory.URL_FILE);
-        }
         if (api == null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -199,7 +138,11 @@ public final class PeerOption {
                                     .orElse("")
                             + "; name its data directory with --data DIR, or its API with --api URL");
         }
-        return WebUrl.checked("--api", api, "http://127.0.0.1:8080");
+        if (!isBaseUrl(api)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--api is '" + api + "', which is not a URL such as http://127.0.0.1:8080");
+        }
+        return api;
     }
 
     /** The data directory of the peer, for a command that also reads its files. */
@@ -222,53 +165,15 @@ public final class PeerOption {
         return command.commandLine().getParseResult().hasMatchedOption(option);
     }
 
-    private static String read(Path folder, String name) {
-        PeerFolderProbe.rejectFile(folder);
-        Path file = folder.resolve(name);
+    /** Whether the text is an HTTP URL with a host and a valid port, without user, query and fragment. */
+    private static boolean isBaseUrl(String text) {
         try {
-            return TextFile.value(file);
-        } catch (NoSuchFileException e) {
-            String message = PeerFolderProbe.hasPeer(folder)
-                    ? notRunning(folder)
-                    : "'" + file + "' does not exist; is '" + folder + "' the data directory of a running peer?";
-            throw new CommandFailed(ExitCode.NOT_READY, message, e);
-        } catch (IOException e) {
-            throw new CommandFailed(ExitCode.NOT_READY, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
-        }
-    }
-
-    /** A query to the API of a peer. */
-    public interface Question<T> {
-        public T ask(ApiClient client) throws IOException;
-    }
-
-    /** Checks the base URL of an API. */
-    private static final class WebUrl {
-        private static final int PORT_MAX = 65_535;
-
-        private WebUrl() {}
-
-        /**
-         * Returns the text if it is an {@code http} or {@code https} URL with a host and a valid port, without user,
-         * query and fragment.
-         */
-        static String checked(String option, String text, String example) {
-            try {
-                URI url = new URI(text);
-                boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-                boolean isPlain = url.getQuery() == null && url.getFragment() == null && url.getUserInfo() == null;
-                if (isWeb && url.getHost() != null && isPlain && url.getPort() != 0 && url.getPort() <= PORT_MAX) {
-                    return text;
-                }
-            } catch (URISyntaxException e) {
-                throw refusal(option, text, example, e);
-            }
-            throw refusal(option, text, example, null);
-        }
-
-        private static CommandFailed refusal(String option, String text, String example, @Nullable Exception cause) {
-            return new CommandFailed(
-                    ExitCode.USAGE, option + " is '" + text + "', which is not a URL such as " + example, cause);
+            URI url = new URI(text);
+            boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+            boolean isPlain = url.getQuery() == null && url.getFragment() == null && url.getUserInfo() == null;
+            return isWeb && url.getHost() != null && isPlain && url.getPort() != 0 && url.getPort() <= PORT_MAX;
+        } catch (URISyntaxException e) {
+            return false;
         }
     }
 }

@@ -9,7 +9,6 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.JsonInline;
 import org.kindling.client.http.ProblemException;
-import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.Slug;
 
 /** A command failed; the message is one sentence that says what happened, to what, and what to do next. */
@@ -39,7 +38,7 @@ public final class CommandFailed extends RuntimeException {
                 : new CommandFailed(ExitCode.NOT_READY, String.valueOf(error.getMessage()), error);
     }
 
-    public static ExitCode exitCode(int httpStatus) {
+    private static ExitCode exitCode(int httpStatus) {
         if (httpStatus == HttpURLConnection.HTTP_UNAVAILABLE) {
             return ExitCode.NOT_READY;
         }
@@ -68,20 +67,10 @@ public final class CommandFailed extends RuntimeException {
             if (cause instanceof ProblemException refused) {
                 exact = refused.code();
                 values = Optional.of(refused.answer().without(ABOUT_RESPONSE));
-            } else if (cause instanceof ApiException refused) {
-                exact = refused.reason();
-                try {
-                    values = Optional.of(Json.readAnswer(refused.problem().toString(), Any.class)
-                            .without(ABOUT_RESPONSE));
-                } catch (IOException e) {
-                    throw new IllegalStateException(e);
-                }
             }
         }
         return Json.write(new Report(exact, values, exitCode.code(), detail));
     }
-
-    private record Any() {}
 
     private record Report(String reason, @JsonInline Optional<Answer<?>> values, int exitCode, String detail) {}
 }

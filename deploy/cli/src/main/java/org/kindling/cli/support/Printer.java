@@ -1,6 +1,5 @@
 package org.kindling.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -76,19 +75,6 @@ public final class Printer {
     /** Prints the answer of an API as it was received, also with fields that this release does not know. */
     public void json(Answer<?> answer) {
         printJson(Json.writePretty(answer));
-    }
-
-    /** As {@link #result(Record, String)}. */
-    public void result(JsonNode node, String text) {
-        if (isJson) {
-            json(node);
-        } else {
-            line(text);
-        }
-    }
-
-    public void json(JsonNode node) {
-        printJson(node.toPrettyString());
     }
 
     /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */

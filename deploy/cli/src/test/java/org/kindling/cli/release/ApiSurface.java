@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,23 +17,20 @@ import org.yaml.snakeyaml.Yaml;
 /**
  * The routes of a peer as {@code openapi.yaml} describes them, and the codes of errors.
  *
- * <p>A field counts only while the code contains its name too. Rationale: no {@link Tour} meets the fields of rare
- * states, such as a full disk.
+ * <p>{@code ApiContractTest} checks that the records of the API have the same fields. Rationale: no {@link Tour} meets
+ * the fields of rare states, such as a full disk.
  */
 final class ApiSurface {
     private static final Set<String> ERRORS = Set.of("ApiError", "HttpError");
 
     private final JsonNode document;
-    private final Set<String> literals = new HashSet<>();
+
     private final Surface surface = new Surface();
 
-    private ApiSurface() throws IOException, ClassNotFoundException {
+    private ApiSurface() throws IOException {
         try (InputStream yaml = ApiClient.class.getResourceAsStream("openapi.yaml")) {
             Map<String, Object> parsed = new Yaml().load(yaml);
             document = new ObjectMapper().valueToTree(parsed);
-        }
-        for (Class<?> type : servers()) {
-            literals.addAll(ClassFiles.literals(type));
         }
     }
 
@@ -44,7 +40,7 @@ final class ApiSurface {
         return classes;
     }
 
-    static Surface routes() throws IOException, ClassNotFoundException {
+    static Surface routes() throws IOException {
         ApiSurface api = new ApiSurface();
         for (Map.Entry<String, JsonNode> path : api.document.path("paths").properties()) {
             for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
@@ -80,10 +76,8 @@ final class ApiSurface {
             addFields(route, path + "[]", schema.path("items"));
         }
         for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
-            if (literals.contains(field.getKey())) {
-                surface.add(route, path + "." + field.getKey());
-                addFields(route, path + "." + field.getKey(), field.getValue());
-            }
+            surface.add(route, path + "." + field.getKey());
+            addFields(route, path + "." + field.getKey(), field.getValue());
         }
     }
 

@@ -1,7 +1,5 @@
 package org.kindling.cli.release;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
@@ -9,9 +7,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The compiled classes of a package and its subpackages, in a jar or a directory. */
@@ -52,32 +48,6 @@ final class ClassFiles {
                     .map(name -> name.substring(0, name.length() - ".class".length()))
                     .sorted()
                     .toList();
-        }
-    }
-
-    /** The string literals in the constant pool of a class (JVMS §4.4). */
-    static Set<String> literals(Class<?> type) throws IOException {
-        String file = "/" + type.getName().replace('.', '/') + ".class";
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(type.getResourceAsStream(file)))) {
-            in.skipNBytes(8);
-            String[] texts = new String[in.readUnsignedShort()];
-            List<Integer> strings = new ArrayList<>();
-            int entry = 1;
-            while (entry < texts.length) {
-                int tag = in.readUnsignedByte();
-                switch (tag) {
-                    case 1 -> texts[entry] = in.readUTF();
-                    case 8 -> strings.add(in.readUnsignedShort());
-                    case 7, 16, 19, 20 -> in.skipNBytes(2);
-                    case 15 -> in.skipNBytes(3);
-                    case 5, 6 -> in.skipNBytes(8);
-                    default -> in.skipNBytes(4);
-                }
-                entry += tag == 5 || tag == 6 ? 2 : 1;
-            }
-            Set<String> literals = new HashSet<>();
-            strings.forEach(index -> literals.add(texts[index]));
-            return literals;
         }
     }
 }

@@ -40,7 +40,7 @@ final class ReleasedSurfacesIT {
 
     @Test
     void noRouteOrDocumentedFieldIsGone() throws Exception {
-        Releases.check("routes", ApiSurface.routes(), "A field must be in openapi.yaml and in the code.");
+        Releases.check("routes", ApiSurface.routes(), "A field must be in openapi.yaml.");
     }
 
     @Test

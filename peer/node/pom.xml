@@ -28,6 +28,13 @@
       <artifactId>kindling-tracker</artifactId>
     </dependency>
     <dependency>
+      <!-- Named here because kindling-client excludes it, and Maven may reach the protocol through the client. -->
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

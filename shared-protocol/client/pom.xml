@@ -18,6 +18,13 @@
     <dependency>
       <groupId>org.kindling</groupId>
       <artifactId>kindling-api</artifactId>
+      <exclusions>
+        <!-- Native code that only speeds up verification, of which a client does little. -->
+        <exclusion>
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.jimfs</groupId>

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.bench.Jvm;
 import org.kindling.bench.ServerUse;
+import org.kindling.localnet.DistinctMessages;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.StartFailed;

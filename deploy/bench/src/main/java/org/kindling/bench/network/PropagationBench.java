@@ -17,6 +17,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.event.EventDetails;
 import org.kindling.bench.Rounding;
 import org.kindling.bench.cpu.SignatureBench;
+import org.kindling.localnet.DistinctMessages;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalNetworkBuilder;
 import org.kindling.localnet.LocalPeer;

@@ -18,6 +18,7 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.bench.Rounding;
 import org.kindling.bench.cpu.SignatureBench;
+import org.kindling.localnet.DistinctMessages;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalNetworkBuilder;
 import org.kindling.localnet.LocalPeer;

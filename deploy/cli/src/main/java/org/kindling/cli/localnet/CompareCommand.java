@@ -22,6 +22,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.Draft;
 import org.kindling.files.FileFailure;
+import org.kindling.localnet.DistinctMessages;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.compare.Calibration;
 import org.kindling.localnet.compare.Figure;
@@ -241,7 +242,7 @@ public final class CompareCommand implements Runnable {
                 .slot(Duration.ofMillis(Comparison.SLOT_MILLIS))
                 .processes(true)
                 .build()) {
-            network.start(printer::message, stopper);
+            network.start(new DistinctMessages(printer::message), stopper);
             printer.message("the network runs; the plan takes " + failures.seconds() + " s");
             RealRun run = new RealRun(failures, network, stopper);
             RunResult real = run.run();

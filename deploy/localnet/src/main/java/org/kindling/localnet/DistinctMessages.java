@@ -1,13 +1,13 @@
-package org.kindling.bench.network;
+package org.kindling.localnet;
 
 import java.util.function.Consumer;
 
 /** Passes on a message unless it repeats the one before. */
-final class DistinctMessages implements Consumer<String> {
+public final class DistinctMessages implements Consumer<String> {
     private final Consumer<String> next;
     private String last = "";
 
-    DistinctMessages(Consumer<String> next) {
+    public DistinctMessages(Consumer<String> next) {
         this.next = next;
     }
 

@@ -15,7 +15,7 @@ import org.kindling.api.chain.FinalityAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
@@ -56,7 +56,7 @@ final class DoctorIT {
     @Test
     void everyPeerOfACapsuleFileIsTested(@TempDir Path folder) throws Exception {
         NetworkSpec spec =
-                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of()));
+                MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of()));
         List<PeerRecord> records = new ArrayList<>();
         for (int i = 1; i <= 30; i++) {
             KeyPair key = DevKeys.key("any", i);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
@@ -338,8 +338,8 @@ final class ExitCodesIT {
     }
 
     private static NetworkSpec network(String name) {
-        return WorkNetwork.spec(
-                new WorkNetwork.Plan(name, "kd", 1_700_000_000_000L, 1_000, 20_000, 1_000, 50, List.of()));
+        return MinedNetwork.spec(
+                new MinedNetwork.Plan(name, "kd", 1_700_000_000_000L, 1_000, 20_000, 1_000, 50, List.of()));
     }
 
     /** Writes an empty file of the layout that node.key and others have, with the next format version. */

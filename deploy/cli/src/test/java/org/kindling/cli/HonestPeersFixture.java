@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -65,7 +65,7 @@ final class HonestPeersFixture implements AutoCloseable {
             hosts.add(HOSTILE_BYTE + "." + i % honest + ".1." + (1 + i / honest));
         }
         addresses.add(hosts);
-        this.network = WorkNetwork.spec(new WorkNetwork.Plan(
+        this.network = MinedNetwork.spec(new MinedNetwork.Plan(
                 NAME,
                 "kd",
                 System.currentTimeMillis(),

@@ -16,7 +16,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.protocol.announce.TrackerUrl;
 
 /** Usage errors: reported in one line, before any peer is queried and any file is written. */
@@ -110,7 +110,7 @@ final class InvalidInputTest {
     void invalidTrackerAndSeedAreRejected() throws Exception {
         NetworkFiles.write(
                 folder,
-                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
+                MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
         String peer = "peer --network " + folder + " --data " + folder.resolve("me");
 
         for (String tracker : List.of("http://127.0.0.1:99999", "http://t:0", "http://t:7070/foo?x", "http://me@t")) {

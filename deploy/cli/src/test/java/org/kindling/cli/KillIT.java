@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -97,7 +97,7 @@ final class KillIT {
         for (int i = 0; i < PAYERS; i++) {
             payers[i] = DevKeys.key("net", i);
         }
-        NetworkSpec network = WorkNetwork.spec(new WorkNetwork.Plan(
+        NetworkSpec network = MinedNetwork.spec(new MinedNetwork.Plan(
                 "net",
                 "kd",
                 System.currentTimeMillis(),

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -27,7 +27,7 @@ public final class MinerCluster implements AutoCloseable {
     private static final KeyPair POOR = DevKeys.key("hamlet", 1);
 
     private final Path folder;
-    private final NetworkSpec network = WorkNetwork.spec(new WorkNetwork.Plan(
+    private final NetworkSpec network = MinedNetwork.spec(new MinedNetwork.Plan(
             "hamlet",
             "kd",
             System.currentTimeMillis(),

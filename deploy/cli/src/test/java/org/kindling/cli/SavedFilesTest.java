@@ -28,7 +28,7 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.files.TextFile;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -81,7 +81,7 @@ final class SavedFilesTest {
         WalletFile.create(wallet, DevKeys.key("any", 1));
         NetworkFiles.write(
                 folder,
-                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
+                MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
     }
 
     @ParameterizedTest

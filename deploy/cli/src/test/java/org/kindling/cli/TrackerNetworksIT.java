@@ -36,7 +36,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.tracker.TrackerAdministration;
 import org.kindling.files.FolderLock;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
@@ -300,7 +300,7 @@ final class TrackerNetworksIT {
     }
 
     private NetworkSpec village() {
-        NetworkSpec village = WorkNetwork.spec(new WorkNetwork.Plan(
+        NetworkSpec village = MinedNetwork.spec(new MinedNetwork.Plan(
                 "village", "kd", 1_800_000_000_000L, 10_000, 3_600_000, 100, 50, DevKeys.allocations("v", 1, 1)));
         NetworkFiles.write(folder.resolve("village"), village);
         return village;

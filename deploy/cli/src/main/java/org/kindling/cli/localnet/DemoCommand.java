@@ -23,9 +23,9 @@ import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.show.NetworkPage;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
-import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.protocol.crypto.KeyPair;
@@ -157,7 +157,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private NetworkSpec onWork() {
         double hashRate = peers * limits().mining().hashesPerSecond();
-        return WorkNetwork.spec(new WorkNetwork.Plan(
+        return MinedNetwork.spec(new MinedNetwork.Plan(
                 NAME,
                 StakeNetwork.PREFIX,
                 System.currentTimeMillis(),

@@ -32,9 +32,9 @@ import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.show.NetworkPage;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
-import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
@@ -247,7 +247,7 @@ public final class UpCommand implements Runnable {
     }
 
     private NetworkSpec onWork(String name) {
-        return WorkNetwork.spec(new WorkNetwork.Plan(
+        return MinedNetwork.spec(new MinedNetwork.Plan(
                 name,
                 StakeNetwork.PREFIX,
                 System.currentTimeMillis(),

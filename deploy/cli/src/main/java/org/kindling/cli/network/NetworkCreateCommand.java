@@ -17,8 +17,8 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.localnet.spec.StakeNetwork;
-import org.kindling.localnet.spec.WorkNetwork;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Address;
@@ -162,13 +162,13 @@ final class NetworkCreateCommand implements Runnable {
     }
 
     private NetworkSpec onWork(Keys keys, List<NetworkSpec.Allocation> allocations) {
-        WorkNetwork.Plan plan = work.plan(name, prefix, reward, allocations);
+        MinedNetwork.Plan plan = work.plan(name, prefix, reward, allocations);
         if (keys.validators().isEmpty()) {
-            return WorkNetwork.spec(plan);
+            return MinedNetwork.spec(plan);
         }
         StakeNetwork.Terms terms = stake.termsWithWork(plan.intervalMillis());
         Voting.Operators operatorTerms = operators.terms(keys.operators());
-        return WorkNetwork.spec(plan, () -> StakeNetwork.voting(terms, keys.validators(), operatorTerms));
+        return MinedNetwork.spec(plan, () -> StakeNetwork.voting(terms, keys.validators(), operatorTerms));
     }
 
     private static NetworkSpec.Allocation allocation(KeyPair owner, long units) {

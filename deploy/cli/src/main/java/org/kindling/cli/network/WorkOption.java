@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -53,9 +53,9 @@ public final class WorkOption {
         requireWithin("--hash-rate", hashRate, 1, 1e15, "hashes a second");
     }
 
-    public WorkNetwork.Plan plan(String name, String prefix, long reward, List<NetworkSpec.Allocation> allocations) {
+    public MinedNetwork.Plan plan(String name, String prefix, long reward, List<NetworkSpec.Allocation> allocations) {
         long intervalMillis = Math.round(interval * 1000);
-        return new WorkNetwork.Plan(
+        return new MinedNetwork.Plan(
                 name,
                 prefix,
                 System.currentTimeMillis(),

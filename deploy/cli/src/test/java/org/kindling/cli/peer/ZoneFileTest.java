@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.peer.shell.seed.SeedText;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -21,8 +21,8 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 class ZoneFileTest {
-    private static final NetworkSpec SPEC = WorkNetwork.spec(
-            new WorkNetwork.Plan("zone", "kd", 0, 1_000, 60_000, 1_000, 50, DevKeys.allocations("zone", 1, 1)));
+    private static final NetworkSpec SPEC = MinedNetwork.spec(
+            new MinedNetwork.Plan("zone", "kd", 0, 1_000, 60_000, 1_000, 50, DevKeys.allocations("zone", 1, 1)));
 
     private final List<PeerRecord> records =
             IntStream.range(0, 6).mapToObj(ZoneFileTest::record).toList();

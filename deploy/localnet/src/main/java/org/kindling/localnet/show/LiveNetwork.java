@@ -263,15 +263,15 @@ abstract class LiveNetwork implements AutoCloseable {
     /** The tip that the member knows; empty before the first. */
     abstract Optional<ChainWatch.Tip> tip(Member member);
 
-    abstract List<Frame.Link> links();
+    abstract List<PageFrame.Link> links();
 
     /** Whether the server or tracker runs; empty if there is none. */
     abstract Optional<Boolean> hasServer();
 
     /** Empty unless the members run peers. */
-    abstract Optional<Frame.Peers> peers();
+    abstract Optional<PageFrame.Peers> peers();
 
-    final Frame.Network state() {
+    final PageFrame.Network state() {
         Map<Member, ChainWatch.Tip> tips = new LinkedHashMap<>();
         members().forEach(member -> tip(member).ifPresent(tip -> tips.put(member, tip)));
         ChainWatch.Progress progress = chain.update(List.copyOf(tips.values()));
@@ -280,10 +280,10 @@ abstract class LiveNetwork implements AutoCloseable {
         doubleSpends.update(progress);
         Map<Hash, Integer> branches = chain.branches(List.copyOf(tips.values()));
         boolean hasFinality = network.spec().voting().isOn();
-        return new Frame.Network(
+        return new PageFrame.Network(
                 design.shortName(),
                 members().stream()
-                        .map(member -> new Frame.MemberState(
+                        .map(member -> new PageFrame.MemberState(
                                 member.number(),
                                 member.state(),
                                 member.hasJoined(),

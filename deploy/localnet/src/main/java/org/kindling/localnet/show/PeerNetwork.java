@@ -104,10 +104,10 @@ final class PeerNetwork extends LiveNetwork {
     }
 
     @Override
-    Optional<Frame.Peers> peers() {
+    Optional<PageFrame.Peers> peers() {
         List<Report> group = heaviestGroup();
         Optional<LocalTracker> tracker = network().tracker();
-        return Optional.of(new Frame.Peers(
+        return Optional.of(new PageFrame.Peers(
                 reports.values().stream().mapToInt(Report::validators).max().orElse(0),
                 group.stream().filter(report -> report.share() > 0).count(),
                 share(group) > TWO_THIRDS,
@@ -153,12 +153,12 @@ final class PeerNetwork extends LiveNetwork {
     }
 
     @Override
-    List<Frame.Link> links() {
-        List<Frame.Link> links = new ArrayList<>();
+    List<PageFrame.Link> links() {
+        List<PageFrame.Link> links = new ArrayList<>();
         reports.forEach((number, report) -> report.links().stream()
                 .map(this::number)
                 .filter(other -> number < other)
-                .forEach(other -> links.add(new Frame.Link(number, other))));
+                .forEach(other -> links.add(new PageFrame.Link(number, other))));
         return links;
     }
 

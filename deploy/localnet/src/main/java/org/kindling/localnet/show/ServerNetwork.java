@@ -67,10 +67,10 @@ final class ServerNetwork extends LiveNetwork {
     }
 
     @Override
-    List<Frame.Link> links() {
+    List<PageFrame.Link> links() {
         return members().stream()
                 .filter(member -> member.state() == Member.State.CONNECTED)
-                .map(member -> new Frame.Link(CENTRE, member.number()))
+                .map(member -> new PageFrame.Link(CENTRE, member.number()))
                 .toList();
     }
 
@@ -80,7 +80,7 @@ final class ServerNetwork extends LiveNetwork {
     }
 
     @Override
-    Optional<Frame.Peers> peers() {
+    Optional<PageFrame.Peers> peers() {
         return Optional.empty();
     }
 }

@@ -111,7 +111,7 @@ final class Show implements AutoCloseable {
         }
     }
 
-    Frame.History history() {
+    PageFrame.History history() {
         return run.history();
     }
 

@@ -35,8 +35,8 @@ final class ShowRun implements AutoCloseable {
     private final List<LiveNetwork> networks = new ArrayList<>();
     private final boolean isRepeatable;
     private final Executor workers;
-    private final List<Frame.Event> events = new ArrayList<>();
-    private final Deque<Frame.Still> frames = new ArrayDeque<>();
+    private final List<PageFrame.Event> events = new ArrayList<>();
+    private final Deque<PageFrame.Still> frames = new ArrayDeque<>();
     private volatile long startNanos = System.nanoTime();
     private long lastFrameNanos = startNanos;
     private volatile boolean isStarted;
@@ -144,7 +144,7 @@ final class ShowRun implements AutoCloseable {
         int running = living().size();
         List<Integer> chosen = chosen(action);
         synchronized (this) {
-            events.add(new Frame.Event(name(action), chosen.size(), running, second()));
+            events.add(new PageFrame.Event(name(action), chosen.size(), running, second()));
         }
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         for (LiveNetwork network : networks) {
@@ -213,8 +213,8 @@ final class ShowRun implements AutoCloseable {
     }
 
     /** The present state, and what has happened since the last frame. */
-    synchronized Frame frame() {
-        Frame.Still still = new Frame.Still(second(), ofEach(LiveNetwork::state));
+    synchronized PageFrame frame() {
+        PageFrame.Still still = new PageFrame.Still(second(), ofEach(LiveNetwork::state));
         List<List<Transfers.Transfer>> transfers =
                 ofEach(network -> network.transfers().take(lastFrameNanos));
         lastFrameNanos = System.nanoTime();
@@ -224,7 +224,7 @@ final class ShowRun implements AutoCloseable {
                 frames.removeFirst();
             }
         }
-        return new Frame(
+        return new PageFrame(
                 still,
                 isStarted,
                 founders,
@@ -235,8 +235,8 @@ final class ShowRun implements AutoCloseable {
                 ofEach(network -> network.payments().changes()));
     }
 
-    synchronized Frame.History history() {
-        return new Frame.History(
+    synchronized PageFrame.History history() {
+        return new PageFrame.History(
                 List.copyOf(events), ofEach(network -> network.payments().all()), List.copyOf(frames));
     }
 

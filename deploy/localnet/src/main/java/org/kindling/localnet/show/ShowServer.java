@@ -126,7 +126,7 @@ final class ShowServer {
     }
 
     /** Sends a frame to all viewers. */
-    void send(Frame frame) {
+    void send(PageFrame frame) {
         if (readers.isRead()) {
             readers.send("data: " + Json.write(frame) + "\n\n");
         }

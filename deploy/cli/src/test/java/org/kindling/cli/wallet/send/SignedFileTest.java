@@ -18,7 +18,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.WorkNetwork;
+import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.peer.boundary.Limits;
 
 /** Offline signing for a network of 100 days, which may have been off for any part of them. */
@@ -34,7 +34,8 @@ final class SignedFileTest {
         WalletFile.create(folder.resolve("w"), DevKeys.key("any", 1));
         NetworkFiles.write(
                 folder,
-                WorkNetwork.spec(new WorkNetwork.Plan("village", "kd", genesis, 1_000, 20_000, 1_000, 50, List.of())));
+                MinedNetwork.spec(
+                        new MinedNetwork.Plan("village", "kd", genesis, 1_000, 20_000, 1_000, 50, List.of())));
     }
 
     @Test

@@ -10,8 +10,8 @@ import org.kindling.protocol.ledger.Target;
 import org.kindling.protocol.ledger.Voting;
 
 /** Creates networks with proof of work. */
-public final class WorkNetwork {
-    private WorkNetwork() {}
+public final class MinedNetwork {
+    private MinedNetwork() {}
 
     /**
      * Parameters of a network with proof of work; for proof of stake see {@link StakeNetwork}.

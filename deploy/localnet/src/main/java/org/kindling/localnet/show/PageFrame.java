@@ -12,7 +12,7 @@ import org.kindling.peer.lab.compare.DoubleSpends;
  * @param transfers since the last frame
  * @param payments the seconds whose counts have changed since the last frame
  */
-record Frame(
+record PageFrame(
         @JsonInline Still still,
         boolean started,
         int founders,

@@ -2,6 +2,7 @@ package org.kindling.peer.lab.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.ColdRestartWithoutTracker;
@@ -19,6 +20,7 @@ final class ColdRestartWithoutTrackerStory {
 
     /** Regression, seed 4 with forty peers: a peer announced a transaction to a new neighbour before it was on disk. */
     @Test
+    @Tag("processes")
     void aNewLinkDuringASubmissionRevealsNothingUnsynced() {
         RunReport report = ScenarioAssert.passes(new ColdRestartWithoutTracker(), 4, 40);
 

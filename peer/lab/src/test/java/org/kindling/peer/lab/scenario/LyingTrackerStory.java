@@ -23,21 +23,25 @@ final class LyingTrackerStory {
     }
 
     @Seeds(3)
+    @Tag("processes")
     void mostPeersSuspectATrackerThatOmitsPeers(long seed) {
         expectSuspicionByMost(LyingTracker.omitting(), seed);
     }
 
     @Seeds(3)
+    @Tag("processes")
     void mostPeersSuspectATrackerThatReportsVaryingStartTimes(long seed) {
         expectSuspicionByMost(LyingTracker.hidingWithVaryingStart(), seed);
     }
 
     @Seeds(3)
+    @Tag("processes")
     void mostPeersSuspectATrackerThatInventsOldAnnounces(long seed) {
         expectSuspicionByMost(LyingTracker.inventingAsOld(), seed);
     }
 
     @Seeds(3)
+    @Tag("processes")
     void mostPeersSuspectATrackerThatReportsPrivateAddresses(long seed) {
         expectSuspicionByMost(LyingTracker.inventingWithPrivateAddress(), seed);
     }

@@ -17,6 +17,7 @@ final class SurvivorsReuniteStory {
     }
 
     @Seeds(5)
+    @Tag("processes")
     void theLeastConnectedSurvivorsReconnect(long seed) {
         RunReport report = ScenarioAssert.passes(SurvivorsReunite.afterCrashOfMostConnected(), seed, 50);
 

@@ -8,6 +8,7 @@ import org.kindling.peer.lab.scenario.discovery.TrackerNeverThere;
 
 final class TrackerNeverThereStory {
     @Seeds(5)
+    @Tag("processes")
     void aMissingTrackerMakesNoDifference(long seed) {
         RunReport report = ScenarioAssert.passes(new TrackerNeverThere(), seed, 10);
 

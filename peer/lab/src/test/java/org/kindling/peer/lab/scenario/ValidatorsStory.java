@@ -37,6 +37,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(1)
+    @Tag("processes")
     void overloadIsSurvivedOnLinksThatNeedSeveralSlotsForAFullBlock(long seed) {
         ScenarioAssert.passes(ValidatorsOverloaded.onSlowLinks(), seed, 4);
     }

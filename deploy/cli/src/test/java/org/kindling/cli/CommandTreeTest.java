@@ -104,7 +104,9 @@ final class CommandTreeTest {
 
         assertThat(examples).hasSizeGreaterThan(40);
         for (String example : examples) {
-            assertThatCode(() -> commandLine().parseArgs(words(example).toArray(String[]::new)))
+            CommandLine kindling = Main.commandLineFor(words(example))
+                    .setDefaultValueProvider(new Settings(Map.of(), new Properties()));
+            assertThatCode(() -> kindling.parseArgs(words(example).toArray(String[]::new)))
                     .as("kindling %s", example)
                     .doesNotThrowAnyException();
         }

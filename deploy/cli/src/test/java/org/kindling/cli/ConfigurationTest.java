@@ -123,11 +123,17 @@ final class ConfigurationTest {
     void settingIsTakenLiterally() {
         for (String value :
                 List.of("${user.home}", "${env:PATH}", "a$$b", "$${x}", "$$$", "${", "${a:-b}$", "@pom.xml")) {
-            assertThat(listen(with(Map.of("KINDLING_LISTEN", value), Map.of()), "tracker"))
+            assertThat(listen(
+                            with(Main.commandLineFor(List.of("tracker")), Map.of("KINDLING_LISTEN", value), Map.of()),
+                            "tracker"))
                     .isEqualTo(value);
-            assertThat(listen(with(Map.of(), Map.of("listen", value)), "tracker"))
+            assertThat(listen(
+                            with(Main.commandLineFor(List.of("tracker")), Map.of(), Map.of("listen", value)),
+                            "tracker"))
                     .isEqualTo(value);
-            assertThat(listen(with(Map.of(), Map.of()), "tracker", FLAG, value)).isEqualTo(value);
+            assertThat(listen(
+                            with(Main.commandLineFor(List.of("tracker")), Map.of(), Map.of()), "tracker", FLAG, value))
+                    .isEqualTo(value);
         }
     }
 
@@ -209,13 +215,17 @@ final class ConfigurationTest {
     }
 
     private static CommandLine with(Map<String, String> environment, Map<String, String> lines) {
+        return with(Main.commandLine(), environment, lines);
+    }
+
+    private static CommandLine with(CommandLine kindling, Map<String, String> environment, Map<String, String> lines) {
         Properties file = new Properties();
         file.putAll(lines);
-        return Main.commandLine().setDefaultValueProvider(new Settings(environment, file));
+        return kindling.setDefaultValueProvider(new Settings(environment, file));
     }
 
     private static boolean isJson(Map<String, String> environment) {
-        return with(environment, Map.of())
+        return with(Main.commandLineFor(List.of("version")), environment, Map.of())
                 .parseArgs("version")
                 .subcommand()
                 .commandSpec()

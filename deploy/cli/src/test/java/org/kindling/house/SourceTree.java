@@ -21,9 +21,16 @@ final class SourceTree {
     private static final Pattern SOURCE_FILE =
             Pattern.compile("[^.]+|.*\\.(java|xml|proto|md|properties|ya?ml|sh|service|html|css|js)");
 
+    /** Read once for all tests, because parsing takes seconds. */
+    private static final List<SourceFile> FILES = walk();
+
     private SourceTree() {}
 
     static List<SourceFile> read() {
+        return FILES;
+    }
+
+    private static List<SourceFile> walk() {
         Path root = root();
         List<SourceFile> files = new ArrayList<>();
         try {

@@ -1,5 +1,6 @@
 package org.kindling.localnet;
 
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.link.BanRequest;
+import org.kindling.api.link.BansAnswer;
 import org.kindling.api.status.ProbeAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.client.KindlingClient;
@@ -22,12 +24,14 @@ import org.kindling.client.PeerClient;
 import org.kindling.client.PeerDirectory;
 import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
+import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.PeerProcess;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.process.RunningPeer.ApiAddress;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.protocol.MalformedException;
@@ -38,7 +42,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 
 /** A peer of a {@link LocalNetwork}, in this JVM or in a process of its own. It keeps its identity over restarts. */
 public final class LocalPeer {
-    private static final long SPLIT_SECONDS = Duration.ofDays(365).toSeconds();
+    private static final Duration SPLIT = Duration.ofDays(365);
     private static final String SILENT = " does not run, or does not answer yet";
     private static final String BAN_REASON = "split";
 
@@ -327,21 +331,31 @@ public final class LocalPeer {
         if (nodes.equals(banned) || !hasAnswered()) {
             return;
         }
+        List<Future<Void>> changes = new ArrayList<>();
+        nodes.stream().filter(other -> !banned.contains(other)).forEach(other -> changes.add(setBan(other, true)));
+        banned.stream().filter(other -> !nodes.contains(other)).forEach(other -> changes.add(setBan(other, false)));
+        banned.clear();
+        banned.addAll(nodes);
+        Await.result(Future.join(changes), this + " did not change a ban");
+    }
+
+    /** A peer in this JVM is told directly. Rationale: a split of 50 peers takes 1,250 bans, and must look sudden. */
+    private Future<Void> setBan(NodeId other, boolean isBanned) {
+        RunningPeer own = inJvm;
+        if (own != null) {
+            return own.node()
+                    .instruct(
+                            isBanned
+                                    ? new Instruction.Ban(other.hex(), BAN_REASON, SPLIT.toMillis())
+                                    : new Instruction.Unban(other.hex()));
+        }
         try {
-            for (NodeId other : nodes) {
-                if (!banned.contains(other)) {
-                    api().call(PeerRoutes.BAN.at(), new BanRequest(other.hex(), SPLIT_SECONDS, BAN_REASON));
-                    banned.add(other);
-                }
-            }
-            for (NodeId other : Set.copyOf(banned)) {
-                if (!nodes.contains(other)) {
-                    api().call(PeerRoutes.UNBAN.at(other.hex()));
-                    banned.remove(other);
-                }
-            }
+            BansAnswer unused = isBanned
+                    ? api().call(PeerRoutes.BAN.at(), new BanRequest(other.hex(), SPLIT.toSeconds(), BAN_REASON))
+                    : api().call(PeerRoutes.UNBAN.at(other.hex()));
+            return Future.succeededFuture();
         } catch (IOException e) {
-            throw new StartFailed(this + " did not change a ban: " + e.getMessage(), e);
+            return Future.failedFuture(e);
         }
     }
 

@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -89,7 +90,17 @@ public final class PaymentLoad implements AutoCloseable {
     private final NetworkSpec spec;
     private final Listener listener;
     private final List<Payer> payers = new ArrayList<>();
-    private final ExecutorService workers = Executors.newCachedThreadPool(Daemons.named("payer"));
+
+    /** A thread for each request that waits. After {@link #close}, further payments are dropped. */
+    private final ExecutorService workers = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            Daemons.named("payer"),
+            new ThreadPoolExecutor.DiscardPolicy());
+
     private final Stopper stopper = new Stopper();
     private final AtomicInteger accepted = new AtomicInteger();
     private final AtomicInteger repeated = new AtomicInteger();

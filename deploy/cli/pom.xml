@@ -210,6 +210,28 @@
               </target>
             </configuration>
           </execution>
+          <!-- The script that CompletionCommand prints. -->
+          <execution>
+            <id>completion</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="completion.script" value="${project.build.outputDirectory}/org/kindling/cli/completion.bash"/>
+                <delete file="${completion.script}"/>
+                <java classname="org.kindling.cli.Main" classpathref="maven.runtime.classpath" fork="true" failonerror="true"
+                      dir="${project.build.directory}" logError="true"
+                      output="${project.build.directory}/completion.bash">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg value="completion"/>
+                </java>
+                <fixcrlf file="${project.build.directory}/completion.bash" eol="lf" encoding="UTF-8"/>
+                <move file="${project.build.directory}/completion.bash" tofile="${completion.script}"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- The JVM options, where the launchers can read them. -->
           <execution>
             <id>arguments</id>

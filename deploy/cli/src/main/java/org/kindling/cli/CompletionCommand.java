@@ -1,5 +1,10 @@
 package org.kindling.cli;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.kindling.cli.support.Printer;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -17,12 +22,26 @@ import picocli.CommandLine.Spec;
             "  kindling completion > ~/.local/share/bash-completion/completions/kindling"
         })
 final class CompletionCommand implements Runnable {
+    /** The output of this command, which the build stores. Rationale: writing it needs all commands. */
+    private static final String STORED = "completion.bash";
+
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        String script = AutoComplete.bash(spec.root().name(), spec.root().commandLine());
+        String script = stored().orElseGet(() -> AutoComplete.bash(spec.root().name(), Main.commandLine()));
         new Printer(spec).line(script.stripTrailing());
+    }
+
+    /** Empty during the build, and if the installation lacks a command that the build had. */
+    private static Optional<String> stored() {
+        try (InputStream script = CompletionCommand.class.getResourceAsStream(STORED)) {
+            return script == null || !TopCommand.BENCH.isInstalled()
+                    ? Optional.empty()
+                    : Optional.of(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -57,10 +57,7 @@ public final class Main {
     public static void main(String[] args) {
         ShutdownSignal.install();
         Printer.preferUtf8();
-        // Installing it loads all security providers of the JDK.
-        if (!isShort(args)) {
-            NativeTls.install();
-        }
+        prepareFor(args.length == 0 ? "" : args[0]);
         // Netty's events for the flight recorder load it into every process.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         int exitCode = run(args);
@@ -73,10 +70,15 @@ public final class Main {
         System.exit(exitCode);
     }
 
-    /** As in the launchers: help, the version and a misspelt command are short too; a file may name any command. */
-    private static boolean isShort(String[] args) {
-        return args.length == 0
-                || TopCommand.named(args[0]).map(TopCommand::isShort).orElse(!args[0].startsWith("@"));
+    /** @param word the first argument; a file of arguments may name any command */
+    private static void prepareFor(String word) {
+        TopCommand command = TopCommand.named(word).orElse(null);
+        if (command == null ? word.startsWith("@") : !command.isShort()) {
+            // This loads all security providers of the JDK.
+            NativeTls.install();
+        } else if (command != null && command.isClient()) {
+            Preloader.start(command);
+        }
     }
 
     /**
@@ -167,10 +169,13 @@ public final class Main {
 
     /**
      * Warnings about unknown settings. Rationale: a setting unknown to this command may belong to another, so the whole
-     * tree decides.
+     * tree decides; most belong to a peer, whose command is much faster to build.
      */
     private static List<String> warnings(Settings settings, CommandLine root) {
-        return settings.warnings(root).isEmpty() ? List.of() : settings.warnings(commandLine());
+        boolean areKnown = settings.warnings(root).isEmpty()
+                || settings.warnings(commandLineFor(List.of(TopCommand.PEER.word())))
+                        .isEmpty();
+        return areKnown ? List.of() : settings.warnings(commandLine());
     }
 
     /** The version in the jar's manifest; classes that run without a jar have none. */

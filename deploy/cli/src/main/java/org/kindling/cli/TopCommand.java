@@ -112,21 +112,26 @@ enum TopCommand {
         return this == PEER || this == TRACKER;
     }
 
-    /** Whether the launchers start it with {@code short.args}; it opens no links to peers. */
-    boolean isShort() {
+    /** Whether it only sends requests to the API of a peer. */
+    boolean isClient() {
         return switch (this) {
-            case STOP, WALLET, STATUS, PEERS, BLOCK, TX, INVITE, MEMBER, HELP, OPTIONS, COMPLETION, VERSION -> true;
-            case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, NETWORK, DOCTOR, CAPSULE, BACKUP -> false;
-            case LAB, BENCH, MAN_PAGES, SHARE_CLASSES -> false;
+            case STOP, WALLET, STATUS, PEERS, BLOCK, TX, INVITE, MEMBER -> true;
+            case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
+            case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
         };
+    }
+
+    /** Whether the launchers start it with {@code short.args}. */
+    boolean isShort() {
+        return isClient() || this == HELP || this == OPTIONS || this == COMPLETION || this == VERSION;
     }
 
     /** Whether it reads the options of the other commands. */
     boolean readsAllCommands() {
-        return this == OPTIONS || this == COMPLETION || this == MAN_PAGES;
+        return this == OPTIONS || this == MAN_PAGES;
     }
 
-    private boolean isInstalled() {
+    boolean isInstalled() {
         return this != BENCH || Class.forName(TopCommand.class.getModule(), BENCH_CLASS) != null;
     }
 }

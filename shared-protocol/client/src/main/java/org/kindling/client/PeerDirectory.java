@@ -42,7 +42,8 @@ public record PeerDirectory(Path path) {
         } catch (IOException e) {
             throw unsent(String.valueOf(e.getMessage()), e instanceof UnreachableException ? e.getCause() : e);
         }
-        if (!nodeId().equals(Optional.of(answering))) {
+        // Not the generated equals of a record, whose first call takes a twentieth of the time of a command.
+        if (!nodeId().map(NodeId::hex).equals(Optional.of(answering.hex()))) {
             throw unsent(
                     "another peer than that of '" + path + "' answers at " + url + "; restart the peer: " + start(),
                     null);

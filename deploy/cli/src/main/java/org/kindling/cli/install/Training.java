@@ -89,7 +89,7 @@ final class Training {
                         "wallet send " + WALLET + " --data a --to " + recipient.text(StakeNetwork.PREFIX)
                                 + "=1 --wait final",
                 "help", "help wallet",
-                "completion", "completion"));
+                "options", "options"));
     }
 
     private void runPeers(String tracker, String key, Map<String, String> commands) throws IOException {

@@ -26,7 +26,9 @@ import org.kindling.protocol.identity.Capsule;
 /** Networks that run side by side on a common clock, from their start until the next restart. */
 final class ShowRun implements AutoCloseable {
     private static final int NEWCOMERS = 3;
-    /** Outbound links of a peer. Rationale: the links are drawn, and those of a full mesh would hide everything else. */
+    /**
+     * Outbound links of a peer. Rationale: the links are drawn, and those of a full mesh would hide everything else.
+     */
     private static final int LINKS = 3;
 
     /** Frames kept for pages that are opened later, one a second. */

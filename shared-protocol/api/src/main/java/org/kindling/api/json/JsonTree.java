@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between text and a tree of {@code Map}, {@code List}, {@code String}, {@code Boolean} and the types here. */
+/**
+ * Converts between text and a tree of {@code Map}, {@code List}, {@code String}, {@code Boolean} and the types here.
+ */
 final class JsonTree {
     /** Arrays and objects within each other; the deepest answer has 7. */
     static final int DEPTH_MAX = 64;

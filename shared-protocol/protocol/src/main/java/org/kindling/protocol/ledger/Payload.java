@@ -224,7 +224,8 @@ public sealed interface Payload {
      * One method per kind of payload.
      *
      * <p>Programs written for earlier versions get the kinds that only networks with members have as an {@link
-     * Inscription} of their encoding, which moves no units either. {@code ArchitectureTest} checks that all classes here implement every method.
+     * Inscription} of their encoding, which moves no units either. {@code ArchitectureTest} checks that all classes
+     * here implement every method.
      */
     interface Cases<R> {
         R transfer(Transfer transfer);

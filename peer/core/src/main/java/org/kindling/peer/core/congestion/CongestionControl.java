@@ -68,7 +68,8 @@ final class CongestionControl {
     }
 
     /**
-     * A new block of a slot's first proposer. Others do not count, because a fallback proposer waits before it makes a block.
+     * A new block of a slot's first proposer. Others do not count, because a fallback proposer waits before it makes a
+     * block.
      *
      * @param delayMillis from the beginning of the slot until the block was applied here
      * @param bytes size of its transactions
@@ -141,7 +142,8 @@ final class CongestionControl {
     }
 
     /**
-     * How long after the beginning of its turn a fallback proposer waits for the block of an earlier one; 0 without load.
+     * How long after the beginning of its turn a fallback proposer waits for the block of an earlier one; 0 without
+     * load.
      * Rationale: if all made blocks because one is late, that would add to the load and leave several branches.
      * Small blocks do not shorten the wait, because they say nothing about the next large one.
      *

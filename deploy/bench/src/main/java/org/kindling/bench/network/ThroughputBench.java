@@ -136,6 +136,7 @@ public final class ThroughputBench {
         WorkByPart workBefore = WorkByPart.of(processIds(network));
         long start = System.nanoTime();
         long first = payments.start(PaymentLoad.Pace.toAll(network, load.ratePerSecond()), WARM_UP);
+        // Stays 0 if the last payments are final before their answers arrive.
         double submitSeconds = 0;
         @Nullable WarmUp warmUp = null;
         long[] done = new long[load.peers()];
@@ -172,7 +173,7 @@ public final class ThroughputBench {
                 load.transactions(),
                 load.slot().toMillis(),
                 Rounding.thousandths(all.seconds()),
-                Math.round(load.transactions() / Math.max(submitSeconds, 1e-3)),
+                Math.round(load.transactions() / (submitSeconds > 0 ? submitSeconds : all.seconds())),
                 payments.repeated(),
                 rates(all, load.transactions(), raw),
                 byPart,

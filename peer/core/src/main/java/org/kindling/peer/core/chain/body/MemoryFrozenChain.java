@@ -1,7 +1,7 @@
 package org.kindling.peer.core.chain.body;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 public final class MemoryFrozenChain implements FrozenChain {
     private final Map<Hash, Block> blocks;
     private final List<FrozenPage> pages = new ArrayList<>();
-    private final Map<Hash, Long> heights = new HashMap<>();
+    private final Map<Hash, Long> heights = new LinkedHashMap<>();
 
     /** @param blocks all blocks on the disk */
     public MemoryFrozenChain(Map<Hash, Block> blocks) {

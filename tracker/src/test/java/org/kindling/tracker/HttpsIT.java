@@ -39,7 +39,7 @@ final class HttpsIT {
     private static final String HEALTH = "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Vertx vertx = Vertx.vertx();
     private PrivateAuthority authority;
@@ -49,9 +49,9 @@ final class HttpsIT {
     @BeforeEach
     void create() throws Exception {
         authority = PrivateAuthority.create();
-        certificate = folder.resolve("fullchain.pem");
-        key = folder.resolve("privkey.pem");
-        authority.issue(folder, MONTH, "localhost", "127.0.0.1");
+        certificate = directory.resolve("fullchain.pem");
+        key = directory.resolve("privkey.pem");
+        authority.issue(directory, MONTH, "localhost", "127.0.0.1");
     }
 
     @AfterEach
@@ -88,7 +88,7 @@ final class HttpsIT {
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "Ed25519", "Ed448"})
     void servesHttpsWithCertificatesOfOtherKinds(String algorithm) throws Exception {
-        authority.issueFor(algorithm, folder, MONTH, "localhost", "127.0.0.1");
+        authority.issueFor(algorithm, directory, MONTH, "localhost", "127.0.0.1");
 
         try (SSLSocket client = connect(start())) {
             assertThat(status(client)).isEqualTo("HTTP/1.1 200");
@@ -106,7 +106,7 @@ final class HttpsIT {
         try (SSLSocket before = connect(tracker)) {
             assertThat(status(before)).isEqualTo("HTTP/1.1 200");
             Instant later = Instant.now().plus(Duration.ofDays(90));
-            authority.issue(folder, Period.lasting(Duration.ofDays(90)), "localhost", "127.0.0.1");
+            authority.issue(directory, Period.lasting(Duration.ofDays(90)), "localhost", "127.0.0.1");
 
             String renewed = FutureResult.now(tracker.renewCertificate()).orElseThrow();
 
@@ -135,7 +135,7 @@ final class HttpsIT {
     @Test
     void warnsOfACertificateThatWasNotRenewed() throws Exception {
         authority.issue(
-                folder,
+                directory,
                 new Period(
                         Instant.now().minus(Duration.ofDays(89)), Instant.now().plus(Duration.ofDays(1))),
                 "127.0.0.1");
@@ -152,7 +152,8 @@ final class HttpsIT {
     @Test
     void refusesToStartWithAnExpiredCertificate() throws Exception {
         Instant now = Instant.now();
-        authority.issue(folder, new Period(now.minus(Duration.ofDays(90)), now.minus(Duration.ofDays(1))), "localhost");
+        authority.issue(
+                directory, new Period(now.minus(Duration.ofDays(90)), now.minus(Duration.ofDays(1))), "localhost");
 
         assertRefused(certificate, "expired at ");
     }
@@ -160,15 +161,15 @@ final class HttpsIT {
     @Test
     void refusesToStartWithACertificateOfTheFuture() throws Exception {
         Instant now = Instant.now();
-        authority.issue(folder, new Period(now.plus(Duration.ofDays(1)), now.plus(Duration.ofDays(9))), "localhost");
+        authority.issue(directory, new Period(now.plus(Duration.ofDays(1)), now.plus(Duration.ofDays(9))), "localhost");
 
         assertRefused(certificate, "valid only from ");
     }
 
     @Test
     void refusesToStartWithTheKeyOfAnotherCertificate() throws Exception {
-        Path kept = Files.copy(key, folder.resolve("old.pem"));
-        authority.issue(folder, MONTH, "localhost");
+        Path kept = Files.copy(key, directory.resolve("old.pem"));
+        authority.issue(directory, MONTH, "localhost");
         Files.copy(kept, key, StandardCopyOption.REPLACE_EXISTING);
 
         assertRefused(key, "does not belong to the certificate");
@@ -178,11 +179,11 @@ final class HttpsIT {
     @CsvSource({"RSA, UTF-8, true", "Ed25519, UTF-8, false", "RSA, UTF-16, false", "Ed25519, UTF-16LE, true"})
     void oneFileMayHoldKeyAndChainAsAnEditorSavesThem(String algorithm, String charset, boolean isKeyFirst)
             throws Exception {
-        authority.issueFor(algorithm, folder, MONTH, "localhost", "127.0.0.1");
+        authority.issueFor(algorithm, directory, MONTH, "localhost", "127.0.0.1");
         String text = "\uFEFFnot ENCRYPTED\n" + Files.readString(isKeyFirst ? key : certificate) + "\n"
                 + Files.readString(isKeyFirst ? certificate : key);
         certificate =
-                Files.writeString(folder.resolve("both.pem"), text.replace("\n", " \r\n"), Charset.forName(charset));
+                Files.writeString(directory.resolve("both.pem"), text.replace("\n", " \r\n"), Charset.forName(charset));
         key = certificate;
 
         try (SSLSocket client = connect(start())) {
@@ -199,12 +200,12 @@ final class HttpsIT {
         certificate = both;
         key = both;
         assertRefused(both, "no private key; name the file with the key");
-        key = Files.writeString(folder.resolve("notes.txt"), "no key");
+        key = Files.writeString(directory.resolve("notes.txt"), "no key");
         assertRefused(key, "no readable RSA, ECDSA or Ed25519 key");
-        key = Files.write(folder.resolve("large.iso"), new byte[2 << 20]);
+        key = Files.write(directory.resolve("large.iso"), new byte[2 << 20]);
         assertRefused(key, "longer than 1 MiB");
 
-        key = folder.resolve("missing.pem");
+        key = directory.resolve("missing.pem");
         assertRefused(key, "does not exist");
 
         Files.writeString(

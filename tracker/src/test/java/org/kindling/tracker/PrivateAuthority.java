@@ -60,30 +60,30 @@ public final class PrivateAuthority {
     }
 
     /** Writes {@code fullchain.pem} and {@code privkey.pem}. */
-    public void issue(Path folder, Period period, String... names) throws GeneralSecurityException, IOException {
-        issue(newKeys(), folder, period, names);
+    public void issue(Path directory, Period period, String... names) throws GeneralSecurityException, IOException {
+        issue(newKeys(), directory, period, names);
     }
 
     /** The same for a key of this kind, such as {@code Ed25519} or {@code RSA}. */
-    void issueFor(String algorithm, Path folder, Period period, String... names)
+    void issueFor(String algorithm, Path directory, Period period, String... names)
             throws GeneralSecurityException, IOException {
-        issue(KeyPairGenerator.getInstance(algorithm).generateKeyPair(), folder, period, names);
+        issue(KeyPairGenerator.getInstance(algorithm).generateKeyPair(), directory, period, names);
     }
 
-    private void issue(KeyPair subject, Path folder, Period period, String... names)
+    private void issue(KeyPair subject, Path directory, Period period, String... names)
             throws GeneralSecurityException, IOException {
         GeneralName[] general = Stream.of(names)
                 .map(name -> new GeneralName(
                         name.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new);
         X509Certificate issued = sign(keys, subject, new X500Name("CN=" + names[0]), period, general);
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
         Files.writeString(
-                folder.resolve("fullchain.pem"),
+                directory.resolve("fullchain.pem"),
                 pem("CERTIFICATE", issued.getEncoded()) + "\n" + pem("CERTIFICATE", certificate.getEncoded()),
                 US_ASCII);
         Files.writeString(
-                folder.resolve("privkey.pem"),
+                directory.resolve("privkey.pem"),
                 pem("PRIVATE KEY", subject.getPrivate().getEncoded()),
                 US_ASCII);
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.kindling.api.json.JsonName;
-import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine;
@@ -46,7 +46,7 @@ final class OptionsCommand implements Runnable {
     private boolean isMarkdown;
 
     @Mixin
-    private FolderOption data;
+    private DirectoryOption data;
 
     @Option(
             names = "--forget",
@@ -59,7 +59,7 @@ final class OptionsCommand implements Runnable {
     @Override
     public void run() {
         if (!forgotten.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--data")) {
-            PeerSettings peer = new PeerSettings(spec.root(), data.folder());
+            PeerSettings peer = new PeerSettings(spec.root(), data.directory());
             peer.requirePeer();
             peer.forget(forgotten);
             if (printer.isJson()) {
@@ -72,9 +72,9 @@ final class OptionsCommand implements Runnable {
         Map<String, Row> rows = new TreeMap<>();
         collect(spec.root().commandLine(), "", rows);
         Optional<PeerSettings> peer =
-                data.isDefault() && Settings.of(spec).defaultFolder().isEmpty()
+                data.isDefault() && Settings.of(spec).defaultDirectory().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new PeerSettings(spec.root(), data.folder()));
+                        : Optional.of(new PeerSettings(spec.root(), data.directory()));
         if (printer.isJson()) {
             printer.json(new Listing(Optional.of(List.copyOf(rows.values())), peer.map(PeerSettings::listing)));
         } else if (isMarkdown) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.lifecycle.SecretArguments;
-import org.kindling.cli.option.PeerFolderProbe;
+import org.kindling.cli.option.DataDirectoryProbe;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
  *
  * @param root the command {@code kindling}
  */
-record PeerSettings(CommandSpec root, Path folder) {
+record PeerSettings(CommandSpec root, Path directory) {
     private static final String ALL = "all";
 
     private CommandSpec peer() {
@@ -31,16 +31,16 @@ record PeerSettings(CommandSpec root, Path folder) {
     }
 
     void requirePeer() {
-        PeerFolderProbe.rejectForbidden(folder);
-        if (!PeerFolderProbe.hasPeer(folder) && !new StoredOptions(folder).exists()) {
+        DataDirectoryProbe.rejectForbidden(directory);
+        if (!DataDirectoryProbe.hasPeer(directory) && !new StoredOptions(directory).exists()) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "no peer has run in '" + folder + "'; name its data directory with --data DIR");
+                    ExitCode.USAGE, "no peer has run in '" + directory + "'; name its data directory with --data DIR");
         }
     }
 
     /** @param names of options, with or without dashes */
     void forget(List<String> names) {
-        StoredOptions stored = new StoredOptions(folder);
+        StoredOptions stored = new StoredOptions(directory);
         if (names.contains(ALL)) {
             stored.forgetAll();
         } else if (!names.isEmpty()) {
@@ -69,12 +69,12 @@ record PeerSettings(CommandSpec root, Path folder) {
         for (OptionSpec option : peer().options()) {
             String flag = Settings.name(option);
             Settings.of(root)
-                    .find(option, () -> Optional.of(folder))
+                    .find(option, () -> Optional.of(directory))
                     .filter(setting -> !flag.equals(Settings.DATA))
                     .ifPresent(setting -> entries.add(new Entry(
                             flag, withoutSecrets(flag, setting.value()), setting.source(), setting.origin())));
         }
-        return new Listing(folder, new StoredOptions(folder).file(), entries);
+        return new Listing(directory, new StoredOptions(directory).file(), entries);
     }
 
     private static String withoutSecrets(String flag, String value) {
@@ -89,7 +89,7 @@ record PeerSettings(CommandSpec root, Path folder) {
         printer.line("An option has the first value found in: the command line, the environment, the settings file,");
         printer.line("the data directory of a peer ('kindling peer --remember'), its default.");
         printer.line("");
-        printer.line("data directory: " + folder);
+        printer.line("data directory: " + directory);
         List<List<String>> rows = listing().settings().stream()
                 .map(entry -> List.of(entry.flag(), entry.value(), entry.origin()))
                 .toList();

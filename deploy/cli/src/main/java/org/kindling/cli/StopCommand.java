@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import org.kindling.cli.lifecycle.KindlingProcess;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.localnet.UpCommand;
-import org.kindling.cli.option.FolderOption;
-import org.kindling.cli.option.PeerFolderProbe;
+import org.kindling.cli.option.DataDirectoryProbe;
+import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
-import org.kindling.files.FolderLock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -44,7 +44,7 @@ final class StopCommand implements Runnable {
     private Printer printer;
 
     @Mixin
-    private FolderOption data;
+    private DirectoryOption data;
 
     @Mixin
     private WaitOption waiting;
@@ -55,47 +55,48 @@ final class StopCommand implements Runnable {
 
     @Override
     public void run() {
-        Path folder = data.folder();
-        PeerFolderProbe.rejectFile(folder);
-        PeerFolderProbe.rejectForbidden(folder);
-        List<Path> peers = UpCommand.peerFolders(folder);
-        boolean isNetwork = !peers.isEmpty() && !PeerFolderProbe.hasPeer(folder);
-        Path own = isNetwork ? UpCommand.lockFolder(folder) : folder;
+        Path directory = data.directory();
+        DataDirectoryProbe.rejectFile(directory);
+        DataDirectoryProbe.rejectForbidden(directory);
+        List<Path> peers = UpCommand.peerDirectories(directory);
+        boolean isNetwork = !peers.isEmpty() && !DataDirectoryProbe.hasPeer(directory);
+        Path own = isNetwork ? UpCommand.lockDirectory(directory) : directory;
         List<Path> locked = Stream.concat(Stream.of(own), isNetwork ? peers.stream() : Stream.of())
                 .filter(StopCommand::isLocked)
                 .toList();
-        if (locked.isEmpty() && !isNetwork && !data.isDefault() && !wasUsed(folder)) {
+        if (locked.isEmpty() && !isNetwork && !data.isDefault() && !wasUsed(directory)) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "'" + folder + "' is not the data directory of a peer or of 'kindling up'; check --data");
+                    "'" + directory + "' is not the data directory of a peer or of 'kindling up'; check --data");
         }
         if (locked.isEmpty()) {
             printer.result(
-                    new Result(folder, /* wasRunning= */ false, Optional.empty()),
-                    "nothing is running in '" + folder + "'");
+                    new Result(directory, /* wasRunning= */ false, Optional.empty()),
+                    "nothing is running in '" + directory + "'");
             return;
         }
-        Optional<KindlingProcess> process = isNetwork ? up(locked) : service(folder);
+        Optional<KindlingProcess> process = isNetwork ? up(locked) : service(directory);
         stop(new StopRequest(own), locked, process);
         Optional<Long> pid = process.map(ended -> ended.handle().pid());
-        printer.result(new Result(folder, /* wasRunning= */ true, pid), "stopped what was running in '" + folder + "'");
+        printer.result(
+                new Result(directory, /* wasRunning= */ true, pid), "stopped what was running in '" + directory + "'");
     }
 
-    private static boolean wasUsed(Path folder) {
-        return Files.exists(folder.resolve("lock")) || PeerFolderProbe.hasPeer(folder);
+    private static boolean wasUsed(Path directory) {
+        return Files.exists(directory.resolve("lock")) || DataDirectoryProbe.hasPeer(directory);
     }
 
-    private static boolean isLocked(Path folder) {
-        Path lock = folder.resolve("lock");
+    private static boolean isLocked(Path directory) {
+        Path lock = directory.resolve("lock");
         if (Files.exists(lock) && !Files.isReadable(lock)) {
             throw new CommandFailed(ExitCode.FAILED, FileFailure.forbidden(lock));
         }
-        return FolderLock.isHeldElsewhere(folder);
+        return DirectoryLock.isHeldElsewhere(directory);
     }
 
     /** The process that runs only on this directory; refuses one that runs other peers too. */
-    private static Optional<KindlingProcess> service(Path folder) {
-        Optional<KindlingProcess> holder = KindlingProcess.holding(folder);
+    private static Optional<KindlingProcess> service(Path directory) {
+        Optional<KindlingProcess> holder = KindlingProcess.holding(directory);
         String command = holder.map(KindlingProcess::command).orElse("");
         if (command.isEmpty() || command.startsWith("@")) {
             return Optional.empty();
@@ -103,10 +104,10 @@ final class StopCommand implements Runnable {
         if (SERVICES.contains(command)) {
             return holder;
         }
-        Path network = folder.toAbsolutePath().normalize().resolveSibling("");
+        Path network = directory.toAbsolutePath().normalize().resolveSibling("");
         throw new CommandFailed(
                         ExitCode.REFUSED,
-                        "'" + folder + "' is used by 'kindling " + command + "' (process "
+                        "'" + directory + "' is used by 'kindling " + command + "' (process "
                                 + holder.orElseThrow().handle().pid() + "), not by a peer of its own; "
                                 + (command.equals(UP)
                                         ? "stop the whole network: kindling stop --data " + ShellWord.of(network)
@@ -117,7 +118,7 @@ final class StopCommand implements Runnable {
     /** The process of {@code up}: it has one of the locks, or has started a peer that has one. */
     private static Optional<KindlingProcess> up(List<Path> locked) {
         List<KindlingProcess> holders = locked.stream()
-                .flatMap(folder -> KindlingProcess.holding(folder).stream())
+                .flatMap(directory -> KindlingProcess.holding(directory).stream())
                 .toList();
         Optional<KindlingProcess> up = holders.stream()
                 .flatMap(holder -> Stream.concat(Stream.of(holder), holder.parent().stream()))
@@ -139,8 +140,8 @@ final class StopCommand implements Runnable {
         String why = process.map(known -> "process " + known.handle().pid() + " is still shutting down")
                 .orElse("its process does not react, and cannot be signalled from here; end it where it was started");
         try {
-            waiting.until("the end of what runs in '" + data.folder() + "'", () -> {
-                boolean isLocked = locked.stream().anyMatch(FolderLock::isHeldElsewhere);
+            waiting.until("the end of what runs in '" + data.directory() + "'", () -> {
+                boolean isLocked = locked.stream().anyMatch(DirectoryLock::isHeldElsewhere);
                 if (!process.map(KindlingProcess::isRunning).orElse(isLocked)) {
                     return Optional.empty();
                 }
@@ -159,12 +160,12 @@ final class StopCommand implements Runnable {
     private static void send(StopRequest request) {
         try {
             // An older 'up' has no directory of its own.
-            if (Files.isDirectory(request.folder())) {
+            if (Files.isDirectory(request.directory())) {
                 request.send();
             }
         } catch (IOException e) {
             throw new CommandFailed(
-                    ExitCode.FAILED, "'" + request.folder() + "' cannot be written: " + FileFailure.reason(e), e);
+                    ExitCode.FAILED, "'" + request.directory() + "' cannot be written: " + FileFailure.reason(e), e);
         }
     }
 }

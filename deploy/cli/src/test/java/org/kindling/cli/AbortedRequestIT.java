@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** API clients that close the connection in the middle of a request. */
 final class AbortedRequestIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void anAbortedRequestIsNoErrorOfThePeer() throws Exception {
-        Kindling.ask(folder, "network", "create", "shop", "--out", "shop", "--json");
-        try (Kindling peer = Kindling.start(folder, "peer", "--network", "shop", "--data", "p", "--json")) {
+        Kindling.ask(directory, "network", "create", "shop", "--out", "shop", "--json");
+        try (Kindling peer = Kindling.start(directory, "peer", "--network", "shop", "--data", "p", "--json")) {
             URI api = URI.create(peer.ready().path("api").asText());
-            String token = Files.readString(folder.resolve("p/api.token")).strip();
+            String token = Files.readString(directory.resolve("p/api.token")).strip();
             for (int i = 0; i < 20; i++) {
                 try (Socket socket = new Socket(api.getHost(), api.getPort())) {
                     socket.getOutputStream()
@@ -31,7 +31,7 @@ final class AbortedRequestIT {
                 }
             }
             resetWithinTheBody(api, token);
-            Kindling.api(folder.resolve("p")).read("/v1/status");
+            Kindling.api(directory.resolve("p")).read("/v1/status");
 
             assertThat(peer.interrupt().err()).doesNotContain("ERROR");
         }

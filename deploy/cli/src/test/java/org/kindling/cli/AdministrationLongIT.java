@@ -21,15 +21,15 @@ final class AdministrationLongIT {
     private static final int STEPS_PER_OPERATION = 10;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path folder;
+    private Path directory;
 
     @Test
     void aNewBlockBecomesFinalAfterEachOperation() throws Exception {
         ClubPlan plan = ClubPlan.draw(SEED, OPERATIONS * STEPS_PER_OPERATION);
-        System.out.println("seed " + SEED + " in " + folder);
+        System.out.println("seed " + SEED + " in " + directory);
         int done = 0;
-        try (ClubMachines machines = new ClubMachines(folder)) {
-            ProcessClub club = new ProcessClub(folder, machines, plan, SLOT);
+        try (ClubMachines machines = new ClubMachines(directory)) {
+            ProcessClub club = new ProcessClub(directory, machines, plan, SLOT);
             boolean isChecked = true;
 
             for (ClubStep step : plan.steps()) {

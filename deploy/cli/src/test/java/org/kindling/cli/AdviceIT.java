@@ -20,12 +20,12 @@ import org.kindling.tracker.Patience;
 /** What a peer advises is true for its network. */
 final class AdviceIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"open", "private"})
     void aValidatorStartedWithoutItsKeySaysThatFirstWithTheCommand(String profile) throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, profile)) {
+        try (ClubFixture club = new ClubFixture(directory, profile)) {
             club.startValidator();
             club.stop("me");
 
@@ -49,10 +49,10 @@ final class AdviceIT {
 
     @Test
     void theDirectoryOfAnOlderReleaseIsWarnedTooAndCannotTakeOverWithoutItsKey() throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, "private")) {
+        try (ClubFixture club = new ClubFixture(directory, "private")) {
             club.startValidator();
             club.stop("me");
-            Files.delete(folder.resolve("me/signing.key.pub"));
+            Files.delete(directory.resolve("me/signing.key.pub"));
 
             assertThatThrownBy(() -> club.start(club.options("me").takingOver()))
                     .hasMessageContaining("add --validator FILE");
@@ -67,14 +67,14 @@ final class AdviceIT {
 
     @Test
     void theWarningEndsWhenAnotherPeerVotesWithTheKey() throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, "open")) {
+        try (ClubFixture club = new ClubFixture(directory, "open")) {
             club.startValidator();
             club.stop("me");
             ClubFixture.succeed("backup", "--data", club.path("me"), club.path("old"));
-            Files.delete(folder.resolve("old/node.key"));
-            club.start(club.options("fresh").of(NetworkFiles.read(folder.resolve("club"))));
+            Files.delete(directory.resolve("old/node.key"));
+            club.start(club.options("fresh").of(NetworkFiles.read(directory.resolve("club"))));
             club.stop("fresh");
-            Files.copy(folder.resolve("fresh/node.key"), folder.resolve("old/node.key"));
+            Files.copy(directory.resolve("fresh/node.key"), directory.resolve("old/node.key"));
             String capsule = club.startValidator()
                     .client()
                     .read("/v1/capsule")
@@ -90,7 +90,7 @@ final class AdviceIT {
 
     @Test
     void anAppointedValidatorNeedsNoKeyFileAndHearsNothingOfStakes() throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, "private")) {
+        try (ClubFixture club = new ClubFixture(directory, "private")) {
             club.startValidator();
             RunningPeer anna = club.join("anna", "validator");
             Patience.until(
@@ -111,7 +111,7 @@ final class AdviceIT {
 
     @Test
     void aRemovedMemberIsToldFirstHowItReturnsAndThatWorks() throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, "private")) {
+        try (ClubFixture club = new ClubFixture(directory, "private")) {
             club.startValidator();
             RunningPeer bob = club.join("bob", "member");
             club.until("bob", "it has a link", status -> status.path("links").asInt() > 0);
@@ -152,7 +152,7 @@ final class AdviceIT {
 
     @Test
     void aLonePeerOfAPrivateNetworkIsToldToInviteAndNotToMakeACapsule() throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, "private")) {
+        try (ClubFixture club = new ClubFixture(directory, "private")) {
             club.startValidator();
 
             assertThat(club.ask("me", "doctor"))
@@ -163,7 +163,7 @@ final class AdviceIT {
 
     @Test
     void theWalletOfAnAppointedValidatorIsNotToldToUnstake() throws Exception {
-        try (ClubFixture club = new ClubFixture(folder, "community")) {
+        try (ClubFixture club = new ClubFixture(directory, "community")) {
             club.startValidator();
             String wallet = club.path("club/validator-1.wallet");
 
@@ -188,7 +188,7 @@ final class AdviceIT {
                         "--slot",
                         "1s",
                         "--out",
-                        folder.toString(),
+                        directory.toString(),
                         "--invite",
                         "3",
                         "--tracker",

@@ -24,7 +24,7 @@ final class ArgumentsTest {
             Main.commandLine().setDefaultValueProvider(new Settings(Map.of(), new Properties()));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void valuesAreNotExpanded() throws Exception {
@@ -42,7 +42,7 @@ final class ArgumentsTest {
 
     @Test
     void positionalValuesAreNotExpanded() throws Exception {
-        for (String name : List.of(file("a private note"), "@" + folder, "@missing")) {
+        for (String name : List.of(file("a private note"), "@" + directory, "@missing")) {
             assertThat(parsed("network", "create", name, "--out", "n")
                             .positionalParameters()
                             .get(0)
@@ -53,7 +53,7 @@ final class ArgumentsTest {
 
     @FuzzTest(maxDuration = "60s")
     void anyFileIsParsedOrRefusedAsWrongUsage(byte[] content) throws Exception {
-        Path file = Files.write(folder.resolve("fuzzed"), content);
+        Path file = Files.write(directory.resolve("fuzzed"), content);
 
         Throwable refusal = catchThrowable(() -> kindling.parseArgs("status", "@" + file));
 
@@ -64,7 +64,7 @@ final class ArgumentsTest {
 
     @Test
     void fileOfArgumentsIsReadAsSaved() throws Exception {
-        Path file = folder.resolve("arguments");
+        Path file = directory.resolve("arguments");
         Files.write(
                 file,
                 "\uFEFF# a comment\r\nstatus\r\n--data \"Bürger kasse\" \r\n".getBytes(StandardCharsets.UTF_16LE));
@@ -74,7 +74,7 @@ final class ArgumentsTest {
 
     @Test
     void fileMayNameOtherFilesAndItself() throws Exception {
-        Path outer = folder.resolve("outer");
+        Path outer = directory.resolve("outer");
         Files.writeString(outer, "'@" + outer + "' '" + file("--data") + "'");
 
         assertThat(value("--data", "status", "@" + outer, "me")).isEqualTo(Path.of("me"));
@@ -82,7 +82,7 @@ final class ArgumentsTest {
 
     @Test
     void fileThatIsNoTextIsRefusedWithTheCause() throws Exception {
-        Path file = Files.write(folder.resolve("binary"), new byte[] {'-', '-', (byte) 0xFF});
+        Path file = Files.write(directory.resolve("binary"), new byte[] {'-', '-', (byte) 0xFF});
 
         CommandOutput output = CommandOutput.by("status", "@" + file, "--json");
 
@@ -122,7 +122,7 @@ final class ArgumentsTest {
     }
 
     private String file(String text) throws Exception {
-        return "@" + Files.writeString(Files.createTempFile(folder, "arguments", ""), text);
+        return "@" + Files.writeString(Files.createTempFile(directory, "arguments", ""), text);
     }
 
     private Object value(String option, String... line) {

@@ -17,7 +17,7 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 final class ByHandIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
 
@@ -129,7 +129,7 @@ final class ByHandIT {
     private void awaitLink(String data) throws Exception {
         Patience.until(
                 data + " has a link",
-                () -> Kindling.api(folder.resolve(data))
+                () -> Kindling.api(directory.resolve(data))
                                 .read("/v1/status")
                                 .path("links")
                                 .asInt()
@@ -137,12 +137,12 @@ final class ByHandIT {
     }
 
     private Kindling start(String... line) throws Exception {
-        Kindling process = Kindling.start(folder, line);
+        Kindling process = Kindling.start(directory, line);
         running.add(process);
         return process;
     }
 
     private JsonNode ask(String... line) throws Exception {
-        return Kindling.ask(folder, line);
+        return Kindling.ask(directory, line);
     }
 }

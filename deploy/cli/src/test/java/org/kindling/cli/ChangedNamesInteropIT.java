@@ -26,7 +26,7 @@ final class ChangedNamesInteropIT {
     private static final int PEER = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<AutoCloseable> running = new ArrayList<>();
 
@@ -64,7 +64,7 @@ final class ChangedNamesInteropIT {
         }
     }
 
-    /** A DNS server that knows one name. It reads its folder again after each change of a file in it. */
+    /** A DNS server that knows one name. It reads its directory again after each change of a file in it. */
     private void startDns(NetworkNamespaces machines, int machine, String address) throws IOException {
         assertThat(DNSMASQ).as("apt-get install dnsmasq-base").isExecutable();
         Files.createDirectory(zone(machine));
@@ -79,11 +79,11 @@ final class ChangedNamesInteropIT {
                 "--no-resolv",
                 "--no-hosts",
                 "--hostsdir=" + zone(machine)));
-        running.add(ExternalProgram.start("dnsmasq-base", folder, command));
+        running.add(ExternalProgram.start("dnsmasq-base", directory, command));
     }
 
     private Path zone(int machine) {
-        return folder.resolve("zone-" + machine);
+        return directory.resolve("zone-" + machine);
     }
 
     private void setAddress(int machine, String address) throws IOException {
@@ -93,12 +93,12 @@ final class ChangedNamesInteropIT {
     /** Written in place, because the machine of the peer sees this very file as its configuration. */
     private Path useDns(NetworkNamespaces machines, int machine) throws IOException {
         return Files.writeString(
-                folder.resolve("resolv.conf"), "nameserver " + machines.address(machine) + "\noptions timeout:1\n");
+                directory.resolve("resolv.conf"), "nameserver " + machines.address(machine) + "\noptions timeout:1\n");
     }
 
     private void startTracker(NetworkNamespaces machines) throws Exception {
         Kindling tracker =
-                Kindling.start(machines.on(TRACKER), folder, "tracker", "--listen", "0.0.0.0:7070", "--json");
+                Kindling.start(machines.on(TRACKER), directory, "tracker", "--listen", "0.0.0.0:7070", "--json");
         running.add(tracker);
         tracker.ready();
     }
@@ -114,11 +114,11 @@ final class ChangedNamesInteropIT {
                 "sh",
                 "-c",
                 "mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"",
-                folder.resolve("resolv.conf").toString()));
-        Kindling.ask(folder, "network", "create", "club", "--out", "club", "--json");
+                directory.resolve("resolv.conf").toString()));
+        Kindling.ask(directory, "network", "create", "club", "--out", "club", "--json");
         Kindling peer = Kindling.start(
                 through,
-                folder,
+                directory,
                 "peer",
                 "--network",
                 "club",

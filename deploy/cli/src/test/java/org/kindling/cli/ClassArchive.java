@@ -63,11 +63,11 @@ final class ClassArchive {
     /** Creates the archive from a peer that is stopped as soon as it is ready. */
     private static void train() throws IOException {
         Files.deleteIfExists(ARCHIVE);
-        Path folder = Files.createTempDirectory(JAR.toAbsolutePath().getParent(), "training-");
-        String village = folder.resolve("village").toString();
+        Path directory = Files.createTempDirectory(JAR.toAbsolutePath().getParent(), "training-");
+        String village = directory.resolve("village").toString();
         CommandOutput.by("network", "create", "village", "--out", village, "--consensus", "pow");
         try (Kindling peer =
-                Kindling.startForArchive(folder, ARCHIVE, "peer", "--network", village, "--data", "me", "--json")) {
+                Kindling.startForArchive(directory, ARCHIVE, "peer", "--network", village, "--data", "me", "--json")) {
             peer.ready();
             peer.interrupt();
         } catch (Exception e) {

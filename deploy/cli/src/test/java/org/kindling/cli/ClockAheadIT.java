@@ -14,19 +14,19 @@ import org.kindling.protocol.identity.Endpoint;
 /** The only validator of a network made blocks while its clock was an hour ahead. */
 final class ClockAheadIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void everyCommandSaysUntilWhenTheChainPausesAndWhatToDo() throws Exception {
-        Kindling.ask(folder, "network", "create", "village", "--out", "village", "--json");
+        Kindling.ask(directory, "network", "create", "village", "--out", "village", "--json");
         try (Kindling first = start()) {
             first.ready();
         }
         try (Backdating ahead = new Backdating(Instant.now().plus(Duration.ofHours(1)))) {
             ahead.join(
-                    folder.resolve("me"),
+                    directory.resolve("me"),
                     Endpoint.parse("127.0.0.1:4711"),
-                    WalletFile.read(folder.resolve("village/validator-1.wallet")));
+                    WalletFile.read(directory.resolve("village/validator-1.wallet")));
             ahead.run(Duration.ofMinutes(1));
         }
 
@@ -34,18 +34,18 @@ final class ClockAheadIT {
             peer.ready();
 
             JsonNode pause =
-                    Kindling.ask(folder, "status", "--data", "me", "--json").path("pause");
+                    Kindling.ask(directory, "status", "--data", "me", "--json").path("pause");
             assertThat(Instant.parse(pause.path("until").asText()))
                     .isAfter(Instant.now().plus(Duration.ofMinutes(30)));
             String words = pause.path("words").asText();
             assertThat(words).contains("in the future", pause.path("until").asText());
-            assertThat(Kindling.run(folder, "status", "--data", "me").out())
+            assertThat(Kindling.run(directory, "status", "--data", "me").out())
                     .contains(words, "correct it", "wait", " min in the future");
-            assertThat(Kindling.run(folder, "doctor", "--data", "me").out()).contains("! " + words);
-            assertThat(Kindling.run(folder, "status", "--data", "me", "--ready", "--timeout", "0")
+            assertThat(Kindling.run(directory, "doctor", "--data", "me").out()).contains("! " + words);
+            assertThat(Kindling.run(directory, "status", "--data", "me", "--ready", "--timeout", "0")
                             .err())
                     .contains(words);
-            assertThat(Kindling.api(folder.resolve("me"))
+            assertThat(Kindling.api(directory.resolve("me"))
                             .read("/v1/finality")
                             .path("words")
                             .asText())
@@ -55,7 +55,7 @@ final class ClockAheadIT {
 
     private Kindling start() throws Exception {
         return Kindling.start(
-                folder,
+                directory,
                 "peer",
                 "--network",
                 "village",

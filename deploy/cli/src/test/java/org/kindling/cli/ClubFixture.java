@@ -23,12 +23,12 @@ import org.kindling.tracker.Patience;
 
 /** A network with one validator, whose peers run in this process. */
 final class ClubFixture implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final Facilities facilities = Facilities.open();
     private final Map<String, RunningPeer> peers = new LinkedHashMap<>();
 
-    ClubFixture(Path folder, String profile) {
-        this.folder = folder;
+    ClubFixture(Path directory, String profile) {
+        this.directory = directory;
         succeed("network", "create", "club", "--profile", profile, "--slot", "500ms", "--out", path("club"));
     }
 
@@ -39,20 +39,20 @@ final class ClubFixture implements AutoCloseable {
     }
 
     String path(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     PeerOptions options(String name) {
-        return PeerOptions.in(folder.resolve(name));
+        return PeerOptions.in(directory.resolve(name));
     }
 
     /** Starts the validator in {@code me}, and waits until it has voted. */
     RunningPeer startValidator() throws IOException {
-        Path wallet = folder.resolve("club/validator-1.wallet");
-        PeerOptions founder = NetworkFiles.foundersInvitation(folder.resolve("club"))
+        Path wallet = directory.resolve("club/validator-1.wallet");
+        PeerOptions founder = NetworkFiles.foundersInvitation(directory.resolve("club"))
                 .map(file -> options("me").invitedBy(CapsuleArgument.read(file.toString())))
                 .orElse(options("me"));
-        RunningPeer peer = start(founder.of(NetworkFiles.read(folder.resolve("club")))
+        RunningPeer peer = start(founder.of(NetworkFiles.read(directory.resolve("club")))
                 .validating(WalletFile.read(wallet))
                 .recordingSignaturesIn(Production.signerRecordOf(wallet)));
         until(
@@ -83,7 +83,7 @@ final class ClubFixture implements AutoCloseable {
 
     RunningPeer start(PeerOptions options) {
         RunningPeer peer = RunningPeer.start(facilities, options, RunningPeer.ApiAddress.ANY_LOOPBACK_PORT);
-        peers.put(options.folder().getFileName().toString(), peer);
+        peers.put(options.directory().getFileName().toString(), peer);
         return peer;
     }
 

@@ -16,14 +16,14 @@ import org.kindling.files.PrivateFiles;
 
 /** The machines of a club and its tracker, each a separate process. */
 final class ClubMachines implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final Kindling tracker;
     private final String trackerUrl;
     private final List<Machine> all = new ArrayList<>();
 
-    ClubMachines(Path folder) throws Exception {
-        this.folder = folder;
-        this.tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--json");
+    ClubMachines(Path directory) throws Exception {
+        this.directory = directory;
+        this.tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
         this.trackerUrl = tracker.ready().path("tracker").asText();
     }
 
@@ -45,7 +45,7 @@ final class ClubMachines implements AutoCloseable {
                     new ArrayList<>(List.of("peer", "--json", "--data", data.toString(), "--tracker", trackerUrl));
             line.addAll(options);
             validator.ifPresent(wallet -> line.addAll(List.of("--validator", wallet.toString())));
-            process = Kindling.start(folder, line.toArray(String[]::new));
+            process = Kindling.start(directory, line.toArray(String[]::new));
             process.ready();
         }
 
@@ -83,7 +83,7 @@ final class ClubMachines implements AutoCloseable {
         /** Leaves only the node key. */
         void loseDisk() throws IOException {
             Path lost = setAside();
-            PrivateFiles.createFolder(data);
+            PrivateFiles.createDirectory(data);
             Files.move(lost.resolve("node.key"), data.resolve("node.key"));
         }
 
@@ -93,7 +93,8 @@ final class ClubMachines implements AutoCloseable {
         }
 
         private Path setAside() throws IOException {
-            return Files.move(data, Files.createTempDirectory(folder, "lost-").resolve(toString()));
+            return Files.move(
+                    data, Files.createTempDirectory(directory, "lost-").resolve(toString()));
         }
 
         @Override
@@ -104,7 +105,7 @@ final class ClubMachines implements AutoCloseable {
 
     /** Starts a new machine. */
     Machine add(Optional<Path> validator, String... options) throws Exception {
-        Machine machine = new Machine(folder.resolve("peer-" + (all.size() + 1)), validator, List.of(options));
+        Machine machine = new Machine(directory.resolve("peer-" + (all.size() + 1)), validator, List.of(options));
         all.add(machine);
         machine.start();
         return machine;

@@ -23,12 +23,12 @@ final class ClubPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void showsJoinsAndRemovalsAndGivesAdviceThatWorks() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        try (ClubFixture club = new ClubFixture(folder, "private");
+        try (ClubFixture club = new ClubFixture(directory, "private");
                 BrowserPage browser = new BrowserPage()) {
             RunningPeer me = club.startValidator();
             RunningPeer bob = club.join("bob", "member");

@@ -162,8 +162,8 @@ final class CommandTreeTest {
     }
 
     @Test
-    void theCommandsBuiltForALineAnswerLikeTheWholeTree(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("arguments"), "send --help");
+    void theCommandsBuiltForALineAnswerLikeTheWholeTree(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("arguments"), "send --help");
         List<String> lines = new ArrayList<>(List.of(
                 "--version", "-h wallet send", "wallet -h send", "wallet @" + file, "network go-on -h", "help -h"));
         for (CommandSpec command : commands()) {
@@ -173,7 +173,7 @@ final class CommandTreeTest {
                 lines.addAll(List.of(name + " sttus", name + " lst", "help" + name + " sned"));
             }
         }
-        lines.addAll(List.of("", "wallet", "wallet send", "wallet address " + folder.resolve("none")));
+        lines.addAll(List.of("", "wallet", "wallet send", "wallet address " + directory.resolve("none")));
         CommandLine whole = commandLine();
 
         for (String line : lines) {
@@ -234,7 +234,7 @@ final class CommandTreeTest {
     }
 
     @Test
-    void everyCommandWithoutItsPeerEndsWithJson(@TempDir Path folder) throws Exception {
+    void everyCommandWithoutItsPeerEndsWithJson(@TempDir Path directory) throws Exception {
         CommandLine kindling = commandLine();
         for (CommandSpec command : commands()) {
             if (command.findOption("--api") != null) {
@@ -246,7 +246,7 @@ final class CommandTreeTest {
 
                 assertFailsWithJson(
                         kindling,
-                        line.replace(" --json", "").replace("--data me", "--json --data " + folder.resolve("none")));
+                        line.replace(" --json", "").replace("--data me", "--json --data " + directory.resolve("none")));
             }
         }
     }

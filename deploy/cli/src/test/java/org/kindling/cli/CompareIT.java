@@ -16,12 +16,12 @@ final class CompareIT {
             List.of("report.html", "timeline.svg", "timeline.png", "runs.csv", "table.tex");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theSameCommandWritesTheSameReport() throws Exception {
         Files.writeString(
-                folder.resolve("plan.yaml"),
+                directory.resolve("plan.yaml"),
                 "title: <b>Mine</b> & yours\nseconds: 10\nevents: [{at: 5, kill: servers}]\n");
 
         JsonNode result = compare("one");
@@ -31,27 +31,27 @@ final class CompareIT {
         assertThat(result.at("/designs/hybrid/outageSeconds").asDouble()).isZero();
         assertThat(result.at("/best/hybrid").toString()).contains("acceptedPercent");
         for (String name : FILES) {
-            assertThat(folder.resolve("other").resolve(name))
+            assertThat(directory.resolve("other").resolve(name))
                     .as(name)
-                    .hasSameBinaryContentAs(folder.resolve("one").resolve(name));
+                    .hasSameBinaryContentAs(directory.resolve("one").resolve(name));
         }
-        assertThat(folder.resolve("one/report.html"))
+        assertThat(directory.resolve("one/report.html"))
                 .content()
                 .contains("<h1>&lt;b&gt;Mine&lt;/b&gt; &amp; yours</h1>", "Client-server", "kindling compare")
                 .contains("<dt>Tracker only</dt>", "Longest time without finality")
                 .doesNotContain("<script", "src=");
-        assertThat(folder.resolve("one/runs.csv")).content().startsWith("design,seed,payments,failedPercent");
+        assertThat(directory.resolve("one/runs.csv")).content().startsWith("design,seed,payments,failedPercent");
     }
 
     @Test
     @Tag("processes")
     void realProcessesAreMeasuredLikeSimulatedPeers() throws Exception {
         Files.writeString(
-                folder.resolve("plan.yaml"),
+                directory.resolve("plan.yaml"),
                 "title: Calibration\nseconds: 20\nevents: [{at: 2, newcomers: 1}, {at: 15, kill: servers}]\n");
 
         JsonNode figures = Kindling.ask(
-                        folder, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
+                        directory, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
                 .path("figures");
 
         for (String figure : List.of("failedPercent", "conflicts")) {
@@ -67,7 +67,7 @@ final class CompareIT {
     @Test
     @Tag("processes")
     void realProcessesAcceptADoubleSpendInASplitAndAreMisledByALyingTracker() throws Exception {
-        Files.writeString(folder.resolve("plan.yaml"), """
+        Files.writeString(directory.resolve("plan.yaml"), """
                 seconds: 45
                 events:
                   - {at: 1, split: 50%}
@@ -78,7 +78,7 @@ final class CompareIT {
                 """);
 
         JsonNode figures = Kindling.ask(
-                        folder, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
+                        directory, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
                 .path("figures");
 
         assertThat(figures.at("/doubleSpendsAccepted/processes").asDouble()).isOne();
@@ -87,6 +87,7 @@ final class CompareIT {
     }
 
     private JsonNode compare(String out) throws Exception {
-        return Kindling.ask(folder, "compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json");
+        return Kindling.ask(
+                directory, "compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json");
     }
 }

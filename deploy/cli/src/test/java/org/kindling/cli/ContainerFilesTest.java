@@ -75,10 +75,10 @@ final class ContainerFilesTest {
     }
 
     private static Path file(String name) {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("LICENSE"))) {
-            folder = folder.getParent();
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.exists(directory.resolve("LICENSE"))) {
+            directory = directory.getParent();
         }
-        return folder.resolve("deploy/package/image").resolve(name);
+        return directory.resolve("deploy/package/image").resolve(name);
     }
 }

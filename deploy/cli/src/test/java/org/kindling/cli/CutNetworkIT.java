@@ -14,14 +14,14 @@ import org.kindling.tracker.Patience;
 @Tag("long")
 final class CutNetworkIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void equalPartitionsFinaliseNothingAndMerge() throws Exception {
         List<Integer> left = List.of(0, 1);
         List<Integer> right = List.of(2, 3);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(4);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, folder, "--slot", "1s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, directory, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(1);
             cluster.makesNewBlocksFinal(4);
             namespaces.split(left, right);
@@ -50,7 +50,7 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1);
         List<Integer> right = List.of(2, 3, 4);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(5);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, folder, "--slot", "1s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, directory, "--slot", "1s")) {
             introduceCopy(cluster, 1, 5);
             namespaces.split(left, right);
             cluster.beginAgain(5, "--take-over");
@@ -78,7 +78,7 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1, 2);
         List<Integer> right = List.of(3, 4, 5);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(6);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, folder, "--slot", "1s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, directory, "--slot", "1s")) {
             introduceCopy(cluster, 2, 5);
             introduceCopy(cluster, 3, 6);
             namespaces.split(left, right);
@@ -97,7 +97,7 @@ final class CutNetworkIT {
         List<Integer> right = List.of(2, 3);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(4);
                 ValidatorCluster cluster =
-                        ValidatorCluster.on(namespaces, 4, folder, "--slot", "500ms", "--when-stalled", "leak")) {
+                        ValidatorCluster.on(namespaces, 4, directory, "--slot", "500ms", "--when-stalled", "leak")) {
             cluster.makesNewBlocksFinal(1);
             namespaces.split(left, right);
 
@@ -139,7 +139,7 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0);
         List<Integer> right = List.of(1, 2, 3, 4);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(7);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 7, folder, "--slot", "1s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 7, directory, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(1);
             cluster.kill(6);
             cluster.kill(7);
@@ -169,7 +169,7 @@ final class CutNetworkIT {
         List<Integer> right = List.of(4, 5, 6);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(7);
                 ValidatorCluster cluster =
-                        ValidatorCluster.on(namespaces, 4, folder, "--consensus", "pow", "--interval", "1")) {
+                        ValidatorCluster.on(namespaces, 4, directory, "--consensus", "pow", "--interval", "1")) {
             cluster.kill(1);
             cluster.beginAgain(1, "--mine");
             for (int number = 5; number <= 7; number++) {

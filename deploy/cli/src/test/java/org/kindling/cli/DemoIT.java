@@ -36,11 +36,11 @@ final class DemoIT {
     };
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theTrackerIsKilledAndNothingStops() throws Exception {
-        Kindling.Said said = Kindling.run(folder, "demo", "--peers", "4", "--duration", "6s", "--json");
+        Kindling.Said said = Kindling.run(directory, "demo", "--peers", "4", "--duration", "6s", "--json");
 
         assertThat(said.exitCode()).as(said.err() + said.out()).isZero();
         assertThat(said.err()).contains("the tracker is killed at height", "is back from its own disk");
@@ -54,7 +54,7 @@ final class DemoIT {
     @Tag("processes")
     void withoutATrackerAtAnyTimeItIsTheSameStory() throws Exception {
         Kindling.Said said = Kindling.run(
-                folder, "demo", "--peers", "3", "--duration", "3s", "--seed", "2", "--mode", "pure", "--json");
+                directory, "demo", "--peers", "3", "--duration", "3s", "--seed", "2", "--mode", "pure", "--json");
 
         assertThat(said.exitCode()).as(said.err() + said.out()).isZero();
         assertThat(said.err()).contains("no tracker").doesNotContain("tracker at http");
@@ -66,7 +66,7 @@ final class DemoIT {
     @Test
     @Tag("processes")
     void fiftyPeersRunOnASmallMachine() throws Exception {
-        Kindling.Said said = Kindling.run(folder, "demo", "--peers", "50", "--json");
+        Kindling.Said said = Kindling.run(directory, "demo", "--peers", "50", "--json");
 
         assertThat(said.exitCode()).as(said.err() + said.out()).isZero();
         assertTold(said.json(), 50);
@@ -77,11 +77,11 @@ final class DemoIT {
 
     @Test
     void aMistypedLengthLeavesNothingBehind() throws Exception {
-        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+        Path temporary = Files.createDirectory(directory.resolve("tmp"));
         Map<String, String> environment = Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);
 
-        Kindling.Said said =
-                Kindling.start(folder, environment, "demo", "--duration", "-5s").end();
+        Kindling.Said said = Kindling.start(directory, environment, "demo", "--duration", "-5s")
+                .end();
 
         assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.USAGE.code());
         assertThat(temporary).isEmptyDirectory();
@@ -89,7 +89,7 @@ final class DemoIT {
 
     @Test
     void ctrlCTakesEverythingDownAndAway() throws Exception {
-        try (Kindling demo = Kindling.start(folder, "demo", "--peers", "3", "--duration", "10m", "--json")) {
+        try (Kindling demo = Kindling.start(directory, "demo", "--peers", "3", "--duration", "10m", "--json")) {
             Patience.until("payments flow", () -> demo.story().contains("peers have joined"));
             Matcher data = Pattern.compile("data +(/\\S+)").matcher(demo.story());
             assertThat(data.find()).isTrue();

@@ -54,7 +54,7 @@ final class DoctorIT {
     }
 
     @Test
-    void everyPeerOfACapsuleFileIsTested(@TempDir Path folder) throws Exception {
+    void everyPeerOfACapsuleFileIsTested(@TempDir Path directory) throws Exception {
         NetworkSpec spec =
                 MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of()));
         List<PeerRecord> records = new ArrayList<>();
@@ -65,7 +65,7 @@ final class DoctorIT {
         }
         Capsule capsule = new Capsule(spec.id(), List.of(), List.of(), new VouchedBlock(Height.GENESIS, Hash.ZERO));
         Path file = Files.write(
-                folder.resolve("long.capsule"), IdentityCodec.encode(new CapsuleFile(capsule, spec, records)));
+                directory.resolve("long.capsule"), IdentityCodec.encode(new CapsuleFile(capsule, spec, records)));
 
         CommandOutput output = CommandOutput.by("doctor", "--join", file.toString());
 

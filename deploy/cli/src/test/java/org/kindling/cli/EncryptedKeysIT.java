@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 
 /** A validator whose node key and wallet are encrypted. */
 @Tag("processes")
@@ -19,24 +19,26 @@ final class EncryptedKeysIT {
     private static final List<String> WITH_PASSPHRASE = List.of("bash", "-c", "exec \"$@\" 3< <(cat secret)", "bash");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void onePassphraseOpensBothKeysOfAValidator() throws Exception {
-        Files.writeString(folder.resolve("secret"), "correct horse");
-        Kindling.run(folder, "network", "create", "village", "--out", "village");
-        try (PeerFolder data = PeerFolder.open(folder.resolve("me"), report -> {})) {
+        Files.writeString(directory.resolve("secret"), "correct horse");
+        Kindling.run(directory, "network", "create", "village", "--out", "village");
+        try (DataDirectory data = DataDirectory.open(directory.resolve("me"), report -> {})) {
             data.nodeKey(new SecureRandom());
         }
-        String node = PeerFolder.nodeId(folder.resolve("me")).orElseThrow().hex();
+        String node =
+                DataDirectory.nodeId(directory.resolve("me")).orElseThrow().hex();
         for (String key : List.of("me", "village/validator-1.wallet")) {
-            Kindling.Said said = Kindling.run(folder, "wallet", "passphrase", key, "--new-passphrase-file", "secret");
+            Kindling.Said said =
+                    Kindling.run(directory, "wallet", "passphrase", key, "--new-passphrase-file", "secret");
             assertThat(said.exitCode()).as(said.err()).isZero();
         }
 
         try (Kindling peer = Kindling.start(
                 WITH_PASSPHRASE,
-                folder,
+                directory,
                 "peer",
                 "--network",
                 "village",
@@ -51,7 +53,7 @@ final class EncryptedKeysIT {
 
             assertThat(started.path("node").asText()).isEqualTo(node);
             assertThat(started.path("validator").path("share").asDouble()).isEqualTo(1);
-            assertThat(Kindling.ask(folder, "status", "--data", "me", "--json")
+            assertThat(Kindling.ask(directory, "status", "--data", "me", "--json")
                             .path("node")
                             .asText())
                     .isEqualTo(node);

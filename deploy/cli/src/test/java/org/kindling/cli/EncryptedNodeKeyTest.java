@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.protocol.identity.NodeId;
 
 /** The node key of a peer with a passphrase, as users see it. */
 final class EncryptedNodeKeyTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path data;
     private Path secret;
@@ -25,18 +25,18 @@ final class EncryptedNodeKeyTest {
 
     @BeforeEach
     void startPeerOnce() throws IOException {
-        data = folder.resolve("me");
-        secret = Files.writeString(folder.resolve("secret"), "correct horse\n");
+        data = directory.resolve("me");
+        secret = Files.writeString(directory.resolve("secret"), "correct horse\n");
         CommandOutput.by(
                 "network",
                 "create",
                 "village",
                 "--out",
-                folder.resolve("village").toString());
-        try (PeerFolder peer = PeerFolder.open(data, report -> {})) {
+                directory.resolve("village").toString());
+        try (DataDirectory peer = DataDirectory.open(data, report -> {})) {
             peer.nodeKey(new SecureRandom());
         }
-        node = PeerFolder.nodeId(data);
+        node = DataDirectory.nodeId(data);
     }
 
     @Test
@@ -44,23 +44,23 @@ final class EncryptedNodeKeyTest {
         CommandOutput encrypted = passphrase(data, "--new-passphrase-file", secret.toString());
         assertThat(encrypted.exitCode()).as(encrypted.err()).isZero();
         assertThat(encrypted.err()).contains("is encrypted. Without the passphrase the peer cannot start again");
-        assertThat(PeerFolder.nodeId(data)).isEqualTo(node);
+        assertThat(DataDirectory.nodeId(data)).isEqualTo(node);
 
         CommandOutput removed =
                 passphrase(data.resolve("node.key"), "--passphrase-file", secret.toString(), "--remove");
         assertThat(removed.err()).contains("is not encrypted any more");
-        assertThat(PeerFolder.nodeId(data)).isEqualTo(node);
+        assertThat(DataDirectory.nodeId(data)).isEqualTo(node);
     }
 
     @Test
     void aPeerSaysWhatItNeedsToStart() throws Exception {
         passphrase(data, "--new-passphrase-file", secret.toString());
-        Path wrong = Files.writeString(folder.resolve("wrong"), "battery staple");
+        Path wrong = Files.writeString(directory.resolve("wrong"), "battery staple");
 
         assertThat(peer().err()).contains("node.key' is encrypted; run the command on a terminal, or add");
         assertThat(peer("--passphrase-file", wrong.toString()).err())
                 .contains("the passphrase of", "node.key' is wrong; the file is intact, try again");
-        assertThat(PeerFolder.nodeId(data)).isEqualTo(node);
+        assertThat(DataDirectory.nodeId(data)).isEqualTo(node);
     }
 
     @Test
@@ -82,7 +82,7 @@ final class EncryptedNodeKeyTest {
     }
 
     private CommandOutput peer(String... more) {
-        String network = folder.resolve("village").toString();
+        String network = directory.resolve("village").toString();
         return by(new String[] {"peer", "--data", data.toString(), "--network", network}, more);
     }
 

@@ -17,21 +17,21 @@ import org.kindling.cli.support.ExitCode;
 /** Wallets with a passphrase, and backups on paper. */
 final class EncryptedWalletTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path wallet;
     private Path secret;
 
     @BeforeEach
     void choosePassphrase() throws IOException {
-        wallet = folder.resolve("alice.wallet");
-        secret = Files.writeString(folder.resolve("secret"), "correct horse\r\n");
+        wallet = directory.resolve("alice.wallet");
+        secret = Files.writeString(directory.resolve("secret"), "correct horse\r\n");
     }
 
     @Test
     void theAddressNeedsNoPassphraseAndTheKeyDoes() throws Exception {
         String address = created("--passphrase-file", secret.toString());
-        Path wrong = Files.writeString(folder.resolve("wrong"), "battery staple");
+        Path wrong = Files.writeString(directory.resolve("wrong"), "battery staple");
 
         assertThat(Files.getPosixFilePermissions(wallet)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(CommandOutput.by("wallet", "address", wallet.toString())
@@ -85,8 +85,8 @@ final class EncryptedWalletTest {
         String address =
                 new ObjectMapper().readTree(created.out()).path("address").asText();
         String words = new ObjectMapper().readTree(created.out()).path("words").asText();
-        Path paper = Files.write(folder.resolve("paper"), words.getBytes(US_ASCII));
-        Path again = folder.resolve("again.wallet");
+        Path paper = Files.write(directory.resolve("paper"), words.getBytes(US_ASCII));
+        Path again = directory.resolve("again.wallet");
 
         CommandOutput restored =
                 CommandOutput.by("wallet", "restore", again.toString(), "--words-file", paper.toString());

@@ -50,7 +50,7 @@ final class EnduranceIT {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SplittableRandom random = new SplittableRandom(17);
     private final boolean isRoot = System.getProperty("user.name").equals("root");
@@ -73,12 +73,12 @@ final class EnduranceIT {
 
     @Test
     void noAcknowledgedPaymentIsLostAndMemoryAndStartTimeStayConstant() throws Exception {
-        try (ValidatorCluster cluster =
-                ValidatorCluster.of(VALIDATORS, folder, "--slot", "500ms", "--dev-accounts", Integer.toString(PEERS))) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(
+                VALIDATORS, directory, "--slot", "500ms", "--dev-accounts", Integer.toString(PEERS))) {
             for (int number = VALIDATORS + 1; number <= PEERS; number++) {
                 cluster.follow(number);
             }
-            try (SteadyPayments payments = new SteadyPayments(cluster, folder.resolve("village"), PEERS)) {
+            try (SteadyPayments payments = new SteadyPayments(cluster, directory.resolve("village"), PEERS)) {
                 agree(cluster, payments);
                 backUp(cluster);
                 long end = System.nanoTime() + DURATION.toNanos();
@@ -170,7 +170,7 @@ final class EnduranceIT {
     // ------------------------------------------------------------------ small disk
 
     private Path smallDisk() {
-        return folder.resolve(ValidatorCluster.home(SMALL_DISK));
+        return directory.resolve(ValidatorCluster.home(SMALL_DISK));
     }
 
     private static void fill(Path ballast) throws IOException {

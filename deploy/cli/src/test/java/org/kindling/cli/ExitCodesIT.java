@@ -24,7 +24,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.MinedNetwork;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
@@ -45,7 +45,7 @@ final class ExitCodesIT {
     private static final int REFUSED = 4;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Map<Kindling, Expectation> running = new LinkedHashMap<>();
 
@@ -63,8 +63,8 @@ final class ExitCodesIT {
         List<String> reader = List.of("bash", "-c", "set -o pipefail; \"$@\" | true", "bash");
         List<String> fullDisk = List.of("sh", "-c", "exec \"$@\" > /dev/full", "sh");
 
-        Kindling.Said unread = Kindling.start(reader, folder, "options").end();
-        Kindling.Said unwritten = Kindling.start(fullDisk, folder, "options").end();
+        Kindling.Said unread = Kindling.start(reader, directory, "options").end();
+        Kindling.Said unwritten = Kindling.start(fullDisk, directory, "options").end();
 
         assertThat(unread.err()).isEmpty();
         assertThat(unread.exitCode()).isZero();
@@ -74,7 +74,7 @@ final class ExitCodesIT {
 
     @Test
     void invalidArgumentsAreUsageErrors() throws Exception {
-        NetworkFiles.write(folder.resolve("village"), network("village"));
+        NetworkFiles.write(directory.resolve("village"), network("village"));
         String foreignAddress = Address.of(DevKeys.key("any", 1).publicKey()).text("xx");
 
         expect(USAGE, List.of("peeer"), "peeer");
@@ -102,7 +102,7 @@ final class ExitCodesIT {
                 "me",
                 "--tracker",
                 "127.0.0.1:7070");
-        WalletFile.create(folder.resolve("mine.wallet"), DevKeys.key("any", 2));
+        WalletFile.create(directory.resolve("mine.wallet"), DevKeys.key("any", 2));
         String[] send = {"wallet", "send", "mine.wallet", "--notarise", "mine.wallet", "--data", "me"};
         expect(USAGE, List.of("--nonce", "-1"), with(send, "--nonce", "-1"));
         expect(USAGE, List.of("does not belong to a network yet", "--join"), "peer", "--data", "fresh");
@@ -125,7 +125,7 @@ final class ExitCodesIT {
         expect(USAGE, List.of("tracker-dies"), "lab", "run", "no-such-scenario");
 
         assertAll();
-        assertThat(folder.resolve("new.wallet")).doesNotExist();
+        assertThat(directory.resolve("new.wallet")).doesNotExist();
     }
 
     @Test
@@ -136,10 +136,10 @@ final class ExitCodesIT {
                         List.of(),
                         new VouchedBlock(Height.GENESIS, Hash.ZERO))
                 .text();
-        WalletFile.create(folder.resolve("open.wallet"), DevKeys.key("any", 1));
-        Files.setPosixFilePermissions(folder.resolve("open.wallet"), PosixFilePermissions.fromString("rw-r--r--"));
-        Files.writeString(folder.resolve("torn.wallet"), "kindling-wallet-1 00", StandardCharsets.US_ASCII);
-        Files.setPosixFilePermissions(folder.resolve("torn.wallet"), PosixFilePermissions.fromString("rw-------"));
+        WalletFile.create(directory.resolve("open.wallet"), DevKeys.key("any", 1));
+        Files.setPosixFilePermissions(directory.resolve("open.wallet"), PosixFilePermissions.fromString("rw-r--r--"));
+        Files.writeString(directory.resolve("torn.wallet"), "kindling-wallet-1 00", StandardCharsets.US_ASCII);
+        Files.setPosixFilePermissions(directory.resolve("torn.wallet"), PosixFilePermissions.fromString("rw-------"));
 
         expect(REFUSED, List.of("capsule"), "peer", "--join", "kindling:abc", "--data", "me");
         expect(REFUSED, List.of("capsule"), "peer", "--join", mistyped(capsule), "--data", "me");
@@ -159,11 +159,11 @@ final class ExitCodesIT {
                 "torn.wallet",
                 "--data",
                 "new");
-        NetworkFiles.write(folder.resolve("village"), network("village"));
+        NetworkFiles.write(directory.resolve("village"), network("village"));
         joinVillage("later");
-        writeLaterFormat(folder.resolve("later").resolve("node.key"));
+        writeLaterFormat(directory.resolve("later").resolve("node.key"));
         expect(REFUSED, List.of("node.key has format 3", "start the version that wrote"), "peer", "--data", "later");
-        Files.writeString(folder.resolve("later.wallet"), "kindling-wallet-3 00", StandardCharsets.US_ASCII);
+        Files.writeString(directory.resolve("later.wallet"), "kindling-wallet-3 00", StandardCharsets.US_ASCII);
         expect(
                 REFUSED,
                 List.of("later.wallet", "use the version that created it"),
@@ -183,7 +183,7 @@ final class ExitCodesIT {
         expect(REFUSED, List.of("open.wallet", "chmod 600"), "wallet", "address", "open.wallet");
         expect(REFUSED, List.of("torn.wallet", "backup"), "wallet", "address", "torn.wallet");
         expect(REFUSED, List.of("open.wallet", "another name"), "wallet", "new", "open.wallet");
-        NetworkFiles.write(folder.resolve("town"), network("town"));
+        NetworkFiles.write(directory.resolve("town"), network("town"));
         joinVillage("me");
         joinVillage("home");
         String[] words = {"me", "village", "another data directory"};
@@ -198,12 +198,12 @@ final class ExitCodesIT {
                 "home");
 
         assertAll();
-        assertThat(folder.resolve("new")).doesNotExist();
+        assertThat(directory.resolve("new")).doesNotExist();
     }
 
     @Test
     void unavailableResourcesAreFailures() throws Exception {
-        NetworkFiles.write(folder.resolve("village"), network("village"));
+        NetworkFiles.write(directory.resolve("village"), network("village"));
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
 
@@ -236,7 +236,7 @@ final class ExitCodesIT {
     /** 192.0.2.0/24 is reserved for documentation (RFC 5737), so no machine has such an address. */
     @Test
     void addressOfAnotherMachineIsRejected() throws Exception {
-        NetworkFiles.write(folder.resolve("village"), network("village"));
+        NetworkFiles.write(directory.resolve("village"), network("village"));
         String[] founded = {"peer", "--network", "village"};
         String message = "192.0.2.7 is not an address of this machine";
 
@@ -252,11 +252,11 @@ final class ExitCodesIT {
 
     @Test
     void peerThatCannotListenClosesItsFilesProperly() throws Exception {
-        NetworkFiles.write(folder.resolve("village"), network("village"));
+        NetworkFiles.write(directory.resolve("village"), network("village"));
         String[] line = {"peer", "--network", "village", "--data", "me", "--listen", "192.0.2.7:7000"};
 
         for (int attempt = 1; attempt <= 2; attempt++) {
-            Kindling.Said said = Kindling.run(folder, line);
+            Kindling.Said said = Kindling.run(directory, line);
 
             assertThat(said.exitCode()).as(said.err()).isEqualTo(FAILED);
             assertThat(said.err()).doesNotContain("made-again", "ended suddenly", "WARN");
@@ -265,8 +265,8 @@ final class ExitCodesIT {
 
     @Test
     void runningPeerIsNotStartedTwice() throws Exception {
-        try (PeerFolder taken = PeerFolder.open(folder.resolve("peer-1"), report -> {})) {
-            NetworkFiles.write(folder, network("village"));
+        try (DataDirectory taken = DataDirectory.open(directory.resolve("peer-1"), report -> {})) {
+            NetworkFiles.write(directory, network("village"));
             taken.store(network("village"), Runnable::run).close();
 
             expect(REFUSED, List.of("peer-1", "in use"), "peer", "--data", "peer-1");
@@ -283,7 +283,7 @@ final class ExitCodesIT {
         joinVillage("left");
         expect(NOT_READY, List.of("not running", "kindling peer --data left"), "status", "--data", "left");
         joinVillage("killed");
-        Files.writeString(folder.resolve("killed").resolve("api.url"), "http://127.0.0.1:1");
+        Files.writeString(directory.resolve("killed").resolve("api.url"), "http://127.0.0.1:1");
         expect(NOT_READY, List.of("not running", "kindling peer --data killed"), "status", "--data", "killed");
         expect(
                 NOT_READY,
@@ -300,21 +300,21 @@ final class ExitCodesIT {
 
     @Test
     void missingSettingsFileIsReported() throws Exception {
-        Kindling process = Kindling.start(folder, Map.of("KINDLING_CONFIG", "gone.properties"), "version");
+        Kindling process = Kindling.start(directory, Map.of("KINDLING_CONFIG", "gone.properties"), "version");
         running.put(process, new Expectation(USAGE, List.of("KINDLING_CONFIG", "gone.properties")));
 
         assertAll();
     }
 
     private void joinVillage(String name) throws Exception {
-        try (PeerFolder peerFolder = PeerFolder.open(folder.resolve(name), report -> {})) {
-            peerFolder.nodeKey(new SecureRandom());
-            peerFolder.store(network("village"), Runnable::run).close();
+        try (DataDirectory dataDirectory = DataDirectory.open(directory.resolve(name), report -> {})) {
+            dataDirectory.nodeKey(new SecureRandom());
+            dataDirectory.store(network("village"), Runnable::run).close();
         }
     }
 
     private void expect(int exitCode, List<String> words, String... line) throws Exception {
-        running.put(Kindling.start(folder, line), new Expectation(exitCode, words));
+        running.put(Kindling.start(directory, line), new Expectation(exitCode, words));
     }
 
     private void assertAll() throws Exception {

@@ -39,7 +39,7 @@ final class HonestPeersFixture implements AutoCloseable {
     private static final String NAME = "open";
     private static final long BLOCK_MILLIS = 5_000;
 
-    private final Path folder;
+    private final Path directory;
     private final NetworkSpec network;
     private final int honest;
     private final List<String> hosts;
@@ -53,8 +53,8 @@ final class HonestPeersFixture implements AutoCloseable {
      * @param honest number of honest peers, each in its own network group
      * @param hostile number of attacker addresses, spread over as many network groups
      */
-    HonestPeersFixture(Path folder, int honest, int hostile) throws Exception {
-        this.folder = folder;
+    HonestPeersFixture(Path directory, int honest, int hostile) throws Exception {
+        this.directory = directory;
         this.honest = honest;
         List<List<String>> addresses = new ArrayList<>();
         for (int i = 0; i < honest; i++) {
@@ -74,7 +74,7 @@ final class HonestPeersFixture implements AutoCloseable {
                 1_000,
                 50,
                 DevKeys.allocations(NAME, honest, 1_000_000_000L)));
-        NetworkFiles.write(folder.resolve("net"), network);
+        NetworkFiles.write(directory.resolve("net"), network);
         this.namespaces = NetworkNamespaces.internet(addresses);
     }
 
@@ -108,7 +108,7 @@ final class HonestPeersFixture implements AutoCloseable {
         if (peer == 0) {
             line.add("--mine");
         }
-        Kindling process = Kindling.start(namespaces.on(peer), folder, line.toArray(String[]::new));
+        Kindling process = Kindling.start(namespaces.on(peer), directory, line.toArray(String[]::new));
         running.put(peer, process);
         process.ready();
         nodes.put(peer, api(peer).read("/v1/status").path("node").asText());
@@ -124,16 +124,17 @@ final class HonestPeersFixture implements AutoCloseable {
         List<String> addresses = called.stream().map(namespaces::address).toList();
         Kindling attackerProcess = Kindling.startOther(
                 namespaces.on(honest),
-                folder,
+                directory,
                 SybilProcess.class,
-                SybilProcess.line(folder.resolve("net"), PORT, plan, hosts, addresses));
+                SybilProcess.line(directory.resolve("net"), PORT, plan, hosts, addresses));
         attackers.add(attackerProcess);
         attackerProcess.ready();
         return attackerProcess;
     }
 
     ApiClient api(int peer) throws IOException {
-        String token = Files.readString(folder.resolve("peer-" + peer).resolve("api.token"), StandardCharsets.US_ASCII)
+        String token = Files.readString(
+                        directory.resolve("peer-" + peer).resolve("api.token"), StandardCharsets.US_ASCII)
                 .strip();
         return new ApiClient("http://" + namespaces.desk(peer) + ":" + API_PORT, token);
     }

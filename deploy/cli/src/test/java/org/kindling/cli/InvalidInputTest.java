@@ -24,7 +24,7 @@ final class InvalidInputTest {
     private static final String UNREACHABLE = "http://127.0.0.1:1";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void missingSubcommandPrintsHelp() {
@@ -109,9 +109,9 @@ final class InvalidInputTest {
     @Test
     void invalidTrackerAndSeedAreRejected() throws Exception {
         NetworkFiles.write(
-                folder,
+                directory,
                 MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
-        String peer = "peer --network " + folder + " --data " + folder.resolve("me");
+        String peer = "peer --network " + directory + " --data " + directory.resolve("me");
 
         for (String tracker : List.of("http://127.0.0.1:99999", "http://t:0", "http://t:7070/foo?x", "http://me@t")) {
             assertThat(usageError(peer + " --tracker " + tracker).err())
@@ -123,7 +123,7 @@ final class InvalidInputTest {
         }
         assertThat(usageError(peer + " --dht-node 192.0.2.7").err())
                 .contains("--dht-node", "192.0.2.7", "not a host and a port");
-        assertThat(folder.resolve("me")).doesNotExist();
+        assertThat(directory.resolve("me")).doesNotExist();
     }
 
     @Test
@@ -139,12 +139,12 @@ final class InvalidInputTest {
 
     @Test
     void invalidAddressPrefixCreatesNoWallet() throws Exception {
-        Path made = folder.resolve("made");
+        Path made = directory.resolve("made");
         WalletFile.create(made, DevKeys.key("any", 1));
 
         for (String prefix : List.of("KD!!", "", "A B")) {
             CommandOutput created =
-                    CommandOutput.by("wallet", "new", folder.resolve("new").toString(), "--prefix", prefix);
+                    CommandOutput.by("wallet", "new", directory.resolve("new").toString(), "--prefix", prefix);
             CommandOutput asked = CommandOutput.by("wallet", "address", made.toString(), "--prefix", prefix);
 
             for (CommandOutput output : List.of(created, asked)) {
@@ -152,7 +152,7 @@ final class InvalidInputTest {
                 assertThat(output.err()).contains("--prefix").doesNotContain("\tat ");
             }
         }
-        assertThat(folder.resolve("new")).doesNotExist();
+        assertThat(directory.resolve("new")).doesNotExist();
     }
 
     @Test
@@ -164,7 +164,7 @@ final class InvalidInputTest {
 
     @Test
     void fileOfAnotherKindIsNotAWallet() throws Exception {
-        Path picture = Files.write(folder.resolve("picture"), new byte[] {(byte) 0x89, 'P', 'N', 'G', (byte) 0xff});
+        Path picture = Files.write(directory.resolve("picture"), new byte[] {(byte) 0x89, 'P', 'N', 'G', (byte) 0xff});
 
         CommandOutput output = CommandOutput.by("wallet", "address", picture.toString());
 
@@ -174,12 +174,12 @@ final class InvalidInputTest {
 
     @Test
     void aRecordOfTheWrongSizeIsRejectedBeforeAPeerIsAsked() throws Exception {
-        Path film = folder.resolve("film");
+        Path film = directory.resolve("film");
         try (FileChannel channel = FileChannel.open(
                 film, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
             channel.write(ByteBuffer.wrap(new byte[1]), 3L << 30);
         }
-        Path empty = Files.createFile(folder.resolve("empty"));
+        Path empty = Files.createFile(directory.resolve("empty"));
 
         assertThat(usageError("wallet send no-wallet --record " + film + " --api " + UNREACHABLE)
                         .err())

@@ -51,7 +51,7 @@ final class KillIT {
     private static final int LATEST = 100;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final KeyPair[] payers = new KeyPair[PAYERS];
     private final long[] nonces = new long[PAYERS];
@@ -74,21 +74,21 @@ final class KillIT {
         NetworkSpec network = found();
         for (int round = 0; round < rounds; round++) {
             try (Kindling peer = start()) {
-                ApiClient api = Kindling.api(folder.resolve("me"));
+                ApiClient api = Kindling.api(directory.resolve("me"));
                 assertNothingIsLost(api, peer, round, LATEST);
                 payUntilKilled(api, network, peer, 1 + random.nextInt(ACKNOWLEDGED_MAX));
             }
             damage(round, random);
         }
         try (Kindling peer = start()) {
-            assertNothingIsLost(Kindling.api(folder.resolve("me")), peer, rounds, Integer.MAX_VALUE);
+            assertNothingIsLost(Kindling.api(directory.resolve("me")), peer, rounds, Integer.MAX_VALUE);
         }
         assertThat(logged).as("blocks that held transactions").hasSizeGreaterThan(rounds / 3);
         assertThat(acknowledged).hasSizeGreaterThan(rounds);
     }
 
     private Kindling start() throws Exception {
-        Kindling peer = Kindling.start(folder, "peer", "--network", "net", "--data", "me", "--mine", "--json");
+        Kindling peer = Kindling.start(directory, "peer", "--network", "net", "--data", "me", "--mine", "--json");
         peer.ready();
         return peer;
     }
@@ -106,7 +106,7 @@ final class KillIT {
                 1_000,
                 50,
                 DevKeys.allocations("net", PAYERS, 1_000_000_000L)));
-        NetworkFiles.write(folder.resolve("net"), network);
+        NetworkFiles.write(directory.resolve("net"), network);
         return network;
     }
 
@@ -195,7 +195,7 @@ final class KillIT {
 
     /** Deletes the index in every third round, and overwrites it with random bytes in every third. */
     private void damage(int round, SplittableRandom random) throws IOException {
-        Path index = folder.resolve("me").resolve("index");
+        Path index = directory.resolve("me").resolve("index");
         assertThat(index).isDirectory();
         if (round % 3 == 1) {
             assertThat(new ProcessBuilder("rm", "-r", index.toString())
@@ -213,8 +213,8 @@ final class KillIT {
         }
     }
 
-    private static List<Path> files(Path folder) throws IOException {
-        try (Stream<Path> paths = Files.walk(folder)) {
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(Files::isRegularFile).toList();
         }
     }

@@ -25,7 +25,7 @@ final class KilledValidatorsIT {
     private static final int PAUSE_MILLIS_MAX = 2_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void noAcknowledgedPaymentIsLost() throws Exception {
@@ -42,8 +42,8 @@ final class KilledValidatorsIT {
         SplittableRandom random = new SplittableRandom(rounds);
         List<Integer> all = IntStream.rangeClosed(1, VALIDATORS).boxed().toList();
         try (ValidatorCluster cluster = ValidatorCluster.of(
-                        VALIDATORS, folder, "--slot", "500ms", "--dev-accounts", Integer.toString(VALIDATORS));
-                SteadyPayments payments = new SteadyPayments(cluster, folder.resolve("village"), VALIDATORS)) {
+                        VALIDATORS, directory, "--slot", "500ms", "--dev-accounts", Integer.toString(VALIDATORS));
+                SteadyPayments payments = new SteadyPayments(cluster, directory.resolve("village"), VALIDATORS)) {
             for (int round = 1; round <= rounds; round++) {
                 List<Integer> killed = round % ALL_EVERY == 0 ? all : List.of(1 + random.nextInt(VALIDATORS));
                 new CountDownLatch(1).await(random.nextInt(PAUSE_MILLIS_MAX), TimeUnit.MILLISECONDS);

@@ -48,48 +48,49 @@ public final class Kindling implements AutoCloseable {
     }
 
     /** Starts a command in this directory. */
-    public static Kindling start(Path folder, String... arguments) throws IOException {
-        return start(folder, Map.of(), arguments);
+    public static Kindling start(Path directoryPath, String... arguments) throws IOException {
+        return start(directoryPath, Map.of(), arguments);
     }
 
-    public static Kindling start(Path folder, Map<String, String> environment, String... arguments) throws IOException {
-        return start(List.of(), folder, environment, arguments);
+    public static Kindling start(Path directoryPath, Map<String, String> environment, String... arguments)
+            throws IOException {
+        return start(List.of(), directoryPath, environment, arguments);
     }
 
     /** Starts a command through another one that executes it, such as {@code ip netns exec NAME}. */
-    public static Kindling start(List<String> through, Path folder, String... arguments) throws IOException {
-        return start(through, folder, Map.of(), arguments);
+    public static Kindling start(List<String> through, Path directoryPath, String... arguments) throws IOException {
+        return start(through, directoryPath, Map.of(), arguments);
     }
 
     /** Starts another program of these tests in the same way. */
-    static Kindling startOther(List<String> through, Path folder, Class<?> program, String... arguments)
+    static Kindling startOther(List<String> through, Path directoryPath, Class<?> program, String... arguments)
             throws IOException {
         return start(
                 through,
-                folder,
+                directoryPath,
                 Map.of(),
                 List.of("-cp", System.getProperty("java.class.path"), program.getName()),
                 arguments);
     }
 
     /** Starts a command that writes an archive of its loaded classes when it ends. */
-    static Kindling startForArchive(Path folder, Path archive, String... arguments) throws IOException {
+    static Kindling startForArchive(Path directoryPath, Path archive, String... arguments) throws IOException {
         List<String> program = List.of(
                 "-XX:ArchiveClassesAtExit=" + archive, "-cp", ClassArchive.JAR.toString(), Main.class.getName());
-        return start(List.of(), folder, Map.of(), program, arguments);
+        return start(List.of(), directoryPath, Map.of(), program, arguments);
     }
 
     private static Kindling start(
-            List<String> through, Path folder, Map<String, String> environment, String... arguments)
+            List<String> through, Path directoryPath, Map<String, String> environment, String... arguments)
             throws IOException {
         List<String> program = new ArrayList<>(ClassArchive.options());
         program.addAll(List.of("-cp", ClassArchive.JAR.toString(), Main.class.getName()));
-        return start(through, folder, environment, program, arguments);
+        return start(through, directoryPath, environment, program, arguments);
     }
 
     private static Kindling start(
             List<String> through,
-            Path folder,
+            Path directoryPath,
             Map<String, String> environment,
             List<String> program,
             String... arguments)
@@ -104,27 +105,28 @@ public final class Kindling implements AutoCloseable {
                 "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
         command.addAll(program);
         command.addAll(List.of(arguments));
-        Path out = Files.createTempFile(folder, "stdout-", ".txt");
-        Path err = Files.createTempFile(folder, "stderr-", ".txt");
+        Path out = Files.createTempFile(directoryPath, "stdout-", ".txt");
+        Path err = Files.createTempFile(directoryPath, "stderr-", ".txt");
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("KINDLING_"));
         // Not the default data directory of the user who runs the tests.
-        builder.environment().put("XDG_DATA_HOME", folder.toAbsolutePath().toString());
+        builder.environment()
+                .put("XDG_DATA_HOME", directoryPath.toAbsolutePath().toString());
         builder.environment().putAll(environment);
         return new Kindling(builder.start(), "kindling " + String.join(" ", arguments), out, err);
     }
 
     /** Runs a command and waits for its end. */
-    static Said run(Path folder, String... arguments) throws Exception {
-        return start(folder, arguments).end();
+    static Said run(Path directoryPath, String... arguments) throws Exception {
+        return start(directoryPath, arguments).end();
     }
 
     /** Runs a command that must succeed, and returns the JSON object it prints. */
-    static JsonNode ask(Path folder, String... arguments) throws Exception {
-        Said said = run(folder, arguments);
+    static JsonNode ask(Path directoryPath, String... arguments) throws Exception {
+        Said said = run(directoryPath, arguments);
         if (said.exitCode() != 0) {
             throw new IOException("'" + said.line() + "' ended with " + said.exitCode() + ": " + said.err());
         }

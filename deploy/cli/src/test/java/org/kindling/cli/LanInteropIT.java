@@ -21,7 +21,7 @@ final class LanInteropIT {
     private static final int BLOCKS = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
 
@@ -39,7 +39,7 @@ final class LanInteropIT {
     @Test
     void peersFindEachOtherOnTheLocalNetwork() throws Exception {
         Kindling.ask(
-                folder,
+                directory,
                 "network",
                 "create",
                 "village",
@@ -86,7 +86,7 @@ final class LanInteropIT {
                 namespaces.address(machine) + ":" + PORT,
                 "--json"));
         line.addAll(List.of(more));
-        Kindling peer = Kindling.start(namespaces.on(machine), folder, line.toArray(String[]::new));
+        Kindling peer = Kindling.start(namespaces.on(machine), directory, line.toArray(String[]::new));
         running.add(peer);
         peer.ready();
     }
@@ -114,7 +114,7 @@ final class LanInteropIT {
     /** Runs a query on the peer's machine, because each machine has its own loopback interface. */
     private JsonNode ask(NetworkNamespaces namespaces, int machine, String question) throws Exception {
         try (Kindling command =
-                Kindling.start(namespaces.on(machine), folder, question, "--data", NAMES.get(machine), "--json")) {
+                Kindling.start(namespaces.on(machine), directory, question, "--data", NAMES.get(machine), "--json")) {
             Kindling.Said said = command.end();
             assertThat(said.exitCode()).as(said.err()).isZero();
             return said.json();

@@ -442,10 +442,10 @@ final class LauncherIT {
     }
 
     private static Path sources() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("LICENSE"))) {
-            folder = folder.getParent();
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.exists(directory.resolve("LICENSE"))) {
+            directory = directory.getParent();
         }
-        return folder;
+        return directory;
     }
 }

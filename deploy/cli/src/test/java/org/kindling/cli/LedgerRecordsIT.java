@@ -22,7 +22,7 @@ final class LedgerRecordsIT {
     private static final Duration JOINED = Duration.ofSeconds(10);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /**
      * The peer has no tracker, capsule or address book, and accepts no connections because it listens on loopback only.
@@ -30,7 +30,7 @@ final class LedgerRecordsIT {
     @Test
     void isolatedPeerFindsAnAnchoredAddressInItsLedger() throws Exception {
         Kindling.ask(
-                folder,
+                directory,
                 "network",
                 "create",
                 "village",
@@ -47,7 +47,7 @@ final class LedgerRecordsIT {
                 anchored.ready();
                 try (Kindling isolated = startPeer(namespaces, 1, ISOLATED)) {
                     isolated.ready();
-                    Kindling.ask(folder, "peers", "add", address, "--data", ISOLATED, "--json");
+                    Kindling.ask(directory, "peers", "add", address, "--data", ISOLATED, "--json");
                     anchor();
                     Patience.until(
                             "the guest has the block with the address", () -> height(ISOLATED) >= height(ANCHORED));
@@ -59,7 +59,7 @@ final class LedgerRecordsIT {
                     isolated.ready();
 
                     Patience.within(JOINED).until("it has joined", () -> links(ISOLATED) > 0);
-                    assertThat(Kindling.api(folder.resolve(ISOLATED))
+                    assertThat(Kindling.api(directory.resolve(ISOLATED))
                                     .read("/v1/discovery")
                                     .toString())
                             .contains("records found: 1");
@@ -80,20 +80,20 @@ final class LedgerRecordsIT {
                 namespaces.desk(machine) + ":7001",
                 "--json"));
         line.addAll(List.of(more));
-        return Kindling.start(namespaces.on(machine), folder, line.toArray(String[]::new));
+        return Kindling.start(namespaces.on(machine), directory, line.toArray(String[]::new));
     }
 
     private void anchor() throws Exception {
         Kindling.Said anchored =
-                Kindling.run(folder, "peers", "anchor", "--wallet", "village/founder.wallet", "--data", ANCHORED);
+                Kindling.run(directory, "peers", "anchor", "--wallet", "village/founder.wallet", "--data", ANCHORED);
         assertThat(anchored.exitCode()).as(anchored.err()).isZero();
         Kindling.Said included =
-                Kindling.run(folder, "tx", anchored.out().strip(), "--wait", "available:1", "--data", ANCHORED);
+                Kindling.run(directory, "tx", anchored.out().strip(), "--wait", "available:1", "--data", ANCHORED);
         assertThat(included.exitCode()).as(included.err()).isZero();
     }
 
     private void loseAddressBook() throws IOException {
-        try (Stream<Path> files = Files.list(folder.resolve(ISOLATED))) {
+        try (Stream<Path> files = Files.list(directory.resolve(ISOLATED))) {
             for (Path file : files.filter(one -> one.getFileName().toString().startsWith("address.book"))
                     .toList()) {
                 Files.delete(file);
@@ -102,14 +102,14 @@ final class LedgerRecordsIT {
     }
 
     private long height(String data) throws IOException {
-        return Kindling.api(folder.resolve(data))
+        return Kindling.api(directory.resolve(data))
                 .read("/v1/head")
                 .path("height")
                 .asLong();
     }
 
     private int links(String data) throws IOException {
-        return Kindling.api(folder.resolve(data))
+        return Kindling.api(directory.resolve(data))
                 .read("/v1/status")
                 .path("links")
                 .asInt();

@@ -13,16 +13,16 @@ import org.kindling.tracker.Patience;
 /** The only validator of a network starts on an empty data directory. */
 final class LostDiskIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aSecondHistoryNeedsAConfirmation() throws Exception {
-        Kindling.ask(folder, "network", "create", "shop", "--slot", "500ms", "--out", "shop", "--json");
+        Kindling.ask(directory, "network", "create", "shop", "--slot", "500ms", "--out", "shop", "--json");
         try (Kindling peer = validator("a")) {
             peer.ready();
             Patience.until(
                     "a block is final",
-                    () -> Kindling.api(folder.resolve("a"))
+                    () -> Kindling.api(directory.resolve("a"))
                                     .read("/v1/finality")
                                     .path("final")
                                     .path("height")
@@ -48,6 +48,6 @@ final class LostDiskIT {
         List<String> line = new ArrayList<>(List.of(
                 "peer", "--network", "shop", "--data", data, "--validator", "shop/validator-1.wallet", "--json"));
         line.addAll(List.of(more));
-        return Kindling.start(folder, line.toArray(String[]::new));
+        return Kindling.start(directory, line.toArray(String[]::new));
     }
 }

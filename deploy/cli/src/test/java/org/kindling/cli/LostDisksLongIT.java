@@ -22,12 +22,12 @@ final class LostDisksLongIT {
     private static final long SEED = 1;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void noKeyIsSlashedAndAllValidatorsVoteAgain() throws Exception {
         SplittableRandom random = new SplittableRandom(SEED);
-        try (ValidatorCluster cluster = ValidatorCluster.of(VALIDATORS, folder, "--slot", "500ms")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(VALIDATORS, directory, "--slot", "500ms")) {
             cluster.makesNewBlocksFinal(1);
             for (int number = 1; number <= VALIDATORS; number++) {
                 cluster.backUp(number);

@@ -30,7 +30,7 @@ final class ManyAddressesInteropIT {
             List.of("fd00:9::6"));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<AutoCloseable> running = new ArrayList<>();
 
@@ -50,8 +50,8 @@ final class ManyAddressesInteropIT {
                 startTracker(machines);
                 SharedFile file = new SharedFile();
                 List<Path> complete = new ArrayList<>();
-                file.complete(Files.createDirectory(folder.resolve("udp")));
-                file.complete(Files.createDirectory(folder.resolve("udp6")));
+                file.complete(Files.createDirectory(directory.resolve("udp")));
+                file.complete(Files.createDirectory(directory.resolve("udp6")));
 
                 libtorrent(machines, 1, file, "udp", "udp://10.9.0.101");
                 complete.add(aria2(machines, 2, file, "http://10.9.0.102"));
@@ -69,28 +69,28 @@ final class ManyAddressesInteropIT {
     }
 
     private void startTracker(NetworkNamespaces machines) throws Exception {
-        Kindling tracker = Kindling.start(machines.on(0), folder, "tracker", "--listen", "[::]:" + PORT, "--json");
+        Kindling tracker = Kindling.start(machines.on(0), directory, "tracker", "--listen", "[::]:" + PORT, "--json");
         running.add(tracker);
         tracker.ready();
     }
 
     private Path torrent(SharedFile file, String name, String tracker) throws IOException {
         return file.torrent(
-                Files.createDirectory(folder.resolve(name + "-torrent")), tracker + ":" + PORT + "/announce");
+                Files.createDirectory(directory.resolve(name + "-torrent")), tracker + ":" + PORT + "/announce");
     }
 
     private Path libtorrent(NetworkNamespaces machines, int machine, SharedFile file, String name, String tracker)
             throws IOException {
-        Path shared = Files.createDirectories(folder.resolve(name));
+        Path shared = Files.createDirectories(directory.resolve(name));
         String own = machines.address(machine);
         String listen = (own.contains(":") ? "[" + own + "]" : own) + ":6881";
-        running.add(
-                ExternalProgram.libtorrent(machines.on(machine), folder, torrent(file, name, tracker), shared, listen));
+        running.add(ExternalProgram.libtorrent(
+                machines.on(machine), directory, torrent(file, name, tracker), shared, listen));
         return shared;
     }
 
     private Path aria2(NetworkNamespaces machines, int machine, SharedFile file, String tracker) throws IOException {
-        Path shared = Files.createDirectory(folder.resolve("aria2"));
+        Path shared = Files.createDirectory(directory.resolve("aria2"));
         start(
                 machines,
                 machine,
@@ -108,14 +108,14 @@ final class ManyAddressesInteropIT {
 
     private Path transmission(NetworkNamespaces machines, int machine, SharedFile file, String tracker)
             throws IOException {
-        Path shared = Files.createDirectory(folder.resolve("transmission"));
+        Path shared = Files.createDirectory(directory.resolve("transmission"));
         start(
                 machines,
                 machine,
                 "transmission-cli",
                 List.of(
                         "/usr/bin/transmission-cli",
-                        "--config-dir=" + folder.resolve("transmission-settings"),
+                        "--config-dir=" + directory.resolve("transmission-settings"),
                         "--download-dir=" + shared,
                         "--no-portmap",
                         torrent(file, "transmission", tracker).toString()));
@@ -127,12 +127,12 @@ final class ManyAddressesInteropIT {
         assertThat(Path.of(command.get(0))).as("apt-get install " + debian).isExecutable();
         List<String> whole = new ArrayList<>(machines.on(machine));
         whole.addAll(command);
-        running.add(ExternalProgram.start(debian, folder, whole));
+        running.add(ExternalProgram.start(debian, directory, whole));
     }
 
     @Test
     void peersLinkAndKeepTheirLinkWhenTheirAddressesChange() throws Exception {
-        Kindling.ask(folder, "network", "create", "club", "--out", "club", "--json");
+        Kindling.ask(directory, "network", "create", "club", "--out", "club", "--json");
         try (NetworkNamespaces machines = NetworkNamespaces.lan(MACHINES)) {
             try {
                 startTracker(machines);
@@ -167,7 +167,7 @@ final class ManyAddressesInteropIT {
                 tracker + ":" + PORT,
                 "--json"));
         line.addAll(List.of(more));
-        Kindling peer = Kindling.start(machines.on(machine), folder, line.toArray(String[]::new));
+        Kindling peer = Kindling.start(machines.on(machine), directory, line.toArray(String[]::new));
         running.add(peer);
         peer.ready();
         return peer;
@@ -176,7 +176,7 @@ final class ManyAddressesInteropIT {
     private void awaitLink(NetworkNamespaces machines, int machine, String other) throws Exception {
         Patience.until("machine " + machine + " is linked to " + other, () -> {
             try (Kindling command =
-                    Kindling.start(machines.on(machine), folder, "peers", "--data", "peer-" + machine, "--json")) {
+                    Kindling.start(machines.on(machine), directory, "peers", "--data", "peer-" + machine, "--json")) {
                 JsonNode peers = command.end().json().path("peers");
                 return peers.size() == 1 && peers.get(0).path("remote").asText().startsWith(other + ":");
             }

@@ -25,13 +25,13 @@ final class ManyPaymentsLongIT {
     private static final Duration PATIENCE = Duration.ofHours(1);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void everyAcceptedPaymentIsMadeOnceAndInTheHistoryOnce() throws Exception {
-        Kindling.ask(folder, "network", "create", "shop", "--out", "shop", "--slot", "500ms", "--json");
+        Kindling.ask(directory, "network", "create", "shop", "--out", "shop", "--slot", "500ms", "--json");
         try (Kindling peer = Kindling.start(
-                folder,
+                directory,
                 "peer",
                 "--network",
                 "shop",
@@ -43,7 +43,7 @@ final class ManyPaymentsLongIT {
             peer.ready();
             String payer = address("wallet", "address", "shop/founder.wallet");
             String payee = address("wallet", "new", "payee.wallet");
-            ApiClient api = Kindling.api(folder.resolve("p"));
+            ApiClient api = Kindling.api(directory.resolve("p"));
             long before = api.read("/v1/accounts/" + payer).path("balance").asLong();
 
             List<String> accepted = pay(payee);
@@ -74,7 +74,7 @@ final class ManyPaymentsLongIT {
     }
 
     private String address(String... command) throws Exception {
-        return Kindling.run(folder, command).out().strip();
+        return Kindling.run(directory, command).out().strip();
     }
 
     /** @return ids of the accepted payments */
@@ -83,7 +83,7 @@ final class ManyPaymentsLongIT {
         for (int i = 0; i < PROCESSES; i++) {
             payers.add(Kindling.startOther(
                     List.of(),
-                    folder,
+                    directory,
                     PayingProgram.class,
                     "shop/founder.wallet",
                     payee,
@@ -117,7 +117,7 @@ final class ManyPaymentsLongIT {
     }
 
     private JsonNode history(String address) throws Exception {
-        return Kindling.ask(folder, "wallet", "history", address, "--all", "--data", "p", "--json")
+        return Kindling.ask(directory, "wallet", "history", address, "--all", "--data", "p", "--json")
                 .path("lines");
     }
 }

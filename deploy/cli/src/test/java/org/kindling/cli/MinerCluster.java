@@ -26,7 +26,7 @@ public final class MinerCluster implements AutoCloseable {
     private static final KeyPair RICH = DevKeys.key("hamlet", 0);
     private static final KeyPair POOR = DevKeys.key("hamlet", 1);
 
-    private final Path folder;
+    private final Path directory;
     private final NetworkSpec network = MinedNetwork.spec(new MinedNetwork.Plan(
             "hamlet",
             "kd",
@@ -39,9 +39,9 @@ public final class MinerCluster implements AutoCloseable {
     private final List<Kindling> running = new ArrayList<>();
     private String tracker = "";
 
-    public MinerCluster(Path folder) {
-        this.folder = folder;
-        NetworkFiles.write(folder.resolve("net"), network);
+    public MinerCluster(Path directory) {
+        this.directory = directory;
+        NetworkFiles.write(directory.resolve("net"), network);
     }
 
     /** Starts the tracker, which is used by the peers started afterwards. */
@@ -52,7 +52,7 @@ public final class MinerCluster implements AutoCloseable {
     }
 
     private Kindling begin(String... line) throws IOException {
-        Kindling process = Kindling.start(folder, line);
+        Kindling process = Kindling.start(directory, line);
         running.add(process);
         return process;
     }
@@ -117,7 +117,7 @@ public final class MinerCluster implements AutoCloseable {
 
     /** API client of a running peer. */
     public ApiClient api(String name) throws IOException {
-        return Kindling.api(folder.resolve(name));
+        return Kindling.api(directory.resolve(name));
     }
 
     /** Short node id, as the status page shows it. */
@@ -127,13 +127,14 @@ public final class MinerCluster implements AutoCloseable {
 
     /** The token that authorises changes to a peer. */
     String token(String name) throws IOException {
-        return Files.readString(folder.resolve(name).resolve("api.token")).strip();
+        return Files.readString(directory.resolve(name).resolve("api.token")).strip();
     }
 
     /** Where a peer listens for other peers. */
     String address(String name) throws IOException {
         return "127.0.0.1:"
-                + Files.readString(folder.resolve(name).resolve("listen.port")).strip();
+                + Files.readString(directory.resolve(name).resolve("listen.port"))
+                        .strip();
     }
 
     long height(String name) throws IOException {

@@ -21,7 +21,7 @@ final class MixedSwarmIT {
     private static final String REFUSED = "kindling_strangers_refused_total ";
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     private final List<Process> clients = new ArrayList<>();
 
@@ -33,7 +33,7 @@ final class MixedSwarmIT {
 
     @Test
     void networkIgnoresBitTorrentClientsInItsSwarm() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(folder)) {
+        try (MinerCluster cluster = new MinerCluster(directoryPath)) {
             cluster.beginTracker();
             cluster.peer("one");
             cluster.peer("two");
@@ -77,9 +77,9 @@ final class MixedSwarmIT {
 
     private void startClient(List<String> command) throws IOException {
         assertThat(Path.of(command.get(0))).isExecutable();
-        Path log = Files.createTempFile(folder, "foreign-", ".txt");
+        Path log = Files.createTempFile(directoryPath, "foreign-", ".txt");
         clients.add(new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start());
@@ -87,14 +87,14 @@ final class MixedSwarmIT {
 
     private List<String> libtorrent(String magnet) throws Exception {
         Path script = Path.of(MixedSwarmIT.class.getResource("join.py").toURI());
-        return List.of("/usr/bin/python3", script.toString(), magnet, folder.toString());
+        return List.of("/usr/bin/python3", script.toString(), magnet, directoryPath.toString());
     }
 
     private List<String> aria2(String magnet) {
         return List.of(
                 "/usr/bin/aria2c",
                 "--no-conf",
-                "--dir=" + folder,
+                "--dir=" + directoryPath,
                 "--interface=127.0.0.1",
                 "--disable-ipv6",
                 "--enable-dht=false",

@@ -22,11 +22,11 @@ class MostProcessesKilledIT {
     private static final int SURVIVORS = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void remainingPeersStayOneNetworkAndAcceptANewPeer() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(folder)) {
+        try (MinerCluster cluster = new MinerCluster(directory)) {
             Kindling tracker = cluster.beginTracker();
             Map<String, Kindling> peers = new LinkedHashMap<>();
             for (int number = 0; number < PEERS; number++) {

@@ -26,7 +26,7 @@ final class NatInteropIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<AutoCloseable> running = new ArrayList<>();
 
@@ -41,7 +41,7 @@ final class NatInteropIT {
 
     @Test
     void sixtyPeersBehindOneRouterFindEachOtherAndPeersOutside() throws Exception {
-        Kindling.ask(folder, "network", "create", "club", "--out", "club", "--json");
+        Kindling.ask(directory, "network", "create", "club", "--out", "club", "--json");
         try (NetworkNamespaces machines = NetworkNamespaces.apart(4)) {
             try {
                 List<String> hosts = IntStream.rangeClosed(1, PEERS)
@@ -49,13 +49,13 @@ final class NatInteropIT {
                         .toList();
                 machines.hide(SCHOOL, ROUTER, "192.168.78.254", hosts);
                 String tracker = "http://" + machines.address(TRACKER) + ":7070";
-                start(Kindling.start(machines.on(TRACKER), folder, "tracker", "--listen", "0.0.0.0:7070", "--json"));
+                start(Kindling.start(machines.on(TRACKER), directory, "tracker", "--listen", "0.0.0.0:7070", "--json"));
                 startPeer(machines, TRACKER, tracker, "--validator", "club/validator-1.wallet");
                 startPeer(machines, OUTSIDE, tracker);
 
                 Kindling school = Kindling.startOther(
                         machines.on(SCHOOL),
-                        folder,
+                        directory,
                         PeersOfOneSchool.class,
                         "club",
                         tracker,
@@ -88,7 +88,7 @@ final class NatInteropIT {
                 tracker,
                 "--json"));
         line.addAll(List.of(more));
-        start(Kindling.start(machines.on(machine), folder, line.toArray(String[]::new)));
+        start(Kindling.start(machines.on(machine), directory, line.toArray(String[]::new)));
     }
 
     private void start(Kindling program) throws Exception {

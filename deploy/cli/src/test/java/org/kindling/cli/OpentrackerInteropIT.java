@@ -24,7 +24,7 @@ final class OpentrackerInteropIT {
     private static final List<String> FIRST = List.of("one", "two", "three");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void networkStartsFromOpentrackerOverHttpAndSurvivesIt() throws Exception {
@@ -37,8 +37,8 @@ final class OpentrackerInteropIT {
     }
 
     private void assertStartsFrom(Function<Opentracker, String> urlOf) throws Exception {
-        try (MinerCluster cluster = new MinerCluster(folder);
-                Opentracker tracker = Opentracker.begin(folder.resolve("ot"), cluster.swarm())) {
+        try (MinerCluster cluster = new MinerCluster(directory);
+                Opentracker tracker = Opentracker.begin(directory.resolve("ot"), cluster.swarm())) {
             String url = urlOf.apply(tracker);
             cluster.peerWith("one", "--tracker", url, "--mine");
             cluster.peerWith("two", "--tracker", url);
@@ -75,8 +75,8 @@ final class OpentrackerInteropIT {
     @Test
     void refusalOfOpentrackerIsReported() throws Exception {
         InfoHash another = InfoHash.of(new NetworkId(Hash.sha256(new byte[] {1})));
-        try (MinerCluster cluster = new MinerCluster(folder);
-                Opentracker tracker = Opentracker.begin(folder.resolve("ot"), another)) {
+        try (MinerCluster cluster = new MinerCluster(directory);
+                Opentracker tracker = Opentracker.begin(directory.resolve("ot"), another)) {
             cluster.peerWith("one", "--tracker", tracker.http());
             cluster.peerWith("two", "--tracker", tracker.udp());
             Patience.until(
@@ -87,7 +87,7 @@ final class OpentrackerInteropIT {
             assertThat(trackerState(cluster, "one"))
                     .isEqualTo("silent: refused: Requested download is not authorized for use with this tracker.");
             assertThat(trackerState(cluster, "two")).startsWith("silent: refused: the answer is empty");
-            assertThat(Kindling.run(folder, "doctor", "--data", "one").out())
+            assertThat(Kindling.run(directory, "doctor", "--data", "one").out())
                     .contains("no help comes from the tracker", "Requested download is not authorized");
         }
     }

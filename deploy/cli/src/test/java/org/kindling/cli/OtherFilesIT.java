@@ -11,15 +11,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 
 /** Commands touch only what they create. */
 final class OtherFilesIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path mine(String name) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         Files.createDirectories(file.getParent());
         return Files.writeString(file, "mine");
     }
@@ -27,7 +27,7 @@ final class OtherFilesIT {
     @Test
     void copiesLeaveNeighboursWithSimilarNamesAndNothingElse() throws Exception {
         List<Path> neighbours = List.of(mine("copy.new/a"), mine("net.new"), mine("net.ledger/a"), mine("other.new/a"));
-        try (ClubFixture club = new ClubFixture(folder, "open")) {
+        try (ClubFixture club = new ClubFixture(directory, "open")) {
             club.startValidator();
             club.stop("me");
 
@@ -37,7 +37,7 @@ final class OtherFilesIT {
         }
 
         assertThat(neighbours).allSatisfy(file -> assertThat(file).hasContent("mine"));
-        assertThat(folder.toFile().list())
+        assertThat(directory.toFile().list())
                 .containsExactlyInAnyOrder(
                         "club", "me", "copy", "copy.new", "net", "net.new", "net.ledger", "other", "other.new");
     }
@@ -46,7 +46,7 @@ final class OtherFilesIT {
     void aValidatorLeavesOtherFilesBesideItsWallet() throws Exception {
         List<Path> neighbours = List.of(mine("club/validator-1.wallet.peer"), mine("club/validator-1.wallet.peer.new"));
 
-        try (ClubFixture club = new ClubFixture(folder, "open")) {
+        try (ClubFixture club = new ClubFixture(directory, "open")) {
             club.startValidator();
         }
 
@@ -56,7 +56,7 @@ final class OtherFilesIT {
     @Test
     void aCapsuleFileReplacesAFileOnlyOnRequest() throws Exception {
         Path file = mine("net.capsule");
-        try (ClubFixture club = new ClubFixture(folder, "open")) {
+        try (ClubFixture club = new ClubFixture(directory, "open")) {
             String api = club.startValidator().apiUrl();
 
             assertThat(CommandOutput.by("capsule", "--api", api, "--file", file.toString())
@@ -72,12 +72,13 @@ final class OtherFilesIT {
     void reportsAndManualPagesReplaceNothing() throws Exception {
         List<Path> files = List.of(mine("runs.csv"), mine("kindling-peer.1"));
 
-        assertThat(CommandOutput.by("compare", "--out", folder.toString()).err())
+        assertThat(CommandOutput.by("compare", "--out", directory.toString()).err())
                 .contains("runs.csv", "--overwrite");
-        assertThat(CommandOutput.by("man-pages", folder.toString()).err()).contains("kindling-peer.1", "--overwrite");
+        assertThat(CommandOutput.by("man-pages", directory.toString()).err())
+                .contains("kindling-peer.1", "--overwrite");
 
         assertThat(files).allSatisfy(file -> assertThat(file).hasContent("mine"));
-        assertThat(folder.toFile().list()).hasSize(2);
+        assertThat(directory.toFile().list()).hasSize(2);
     }
 
     @Test
@@ -85,16 +86,16 @@ final class OtherFilesIT {
         Path taken = mine("founders.capsule");
 
         CommandOutput output =
-                CommandOutput.by("network", "create", "club", "--profile", "private", "--out", folder.toString());
+                CommandOutput.by("network", "create", "club", "--profile", "private", "--out", directory.toString());
 
         assertThat(output.err()).contains(taken + "' already exists");
-        assertThat(folder.toFile().list()).containsExactly("founders.capsule");
+        assertThat(directory.toFile().list()).containsExactly("founders.capsule");
     }
 
     @Test
     void aNewPassphraseLeavesTheFileBesideTheWallet() throws Exception {
         Path neighbour = mine("my.wallet.new");
-        Path wallet = folder.resolve("my.wallet");
+        Path wallet = directory.resolve("my.wallet");
         succeed("wallet", "new", wallet.toString());
 
         succeed(
@@ -102,7 +103,8 @@ final class OtherFilesIT {
                 "passphrase",
                 wallet.toString(),
                 "--new-passphrase-file",
-                Files.writeString(folder.resolve("words"), "a long passphrase").toString());
+                Files.writeString(directory.resolve("words"), "a long passphrase")
+                        .toString());
 
         assertThat(neighbour).hasContent("mine");
     }
@@ -112,7 +114,7 @@ final class OtherFilesIT {
         for (Path file : List.of(mine("a/lock"), mine("b/snapshots"))) {
             Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwx------"));
 
-            assertThatThrownBy(() -> PeerFolder.open(file.getParent(), report -> {}))
+            assertThatThrownBy(() -> DataDirectory.open(file.getParent(), report -> {}))
                     .hasMessageContaining("move it away");
             assertThat(file).hasContent("mine");
         }

@@ -34,12 +34,12 @@ final class PaymentIT {
     private static final String PENDING = "{\"id\":\"" + ID + "\",\"status\":\"pending\"}";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void createWalletAndToken() throws Exception {
-        WalletFile.create(folder.resolve("purse"), DevKeys.key("any", 1));
-        Files.writeString(folder.resolve("token"), "secret", StandardCharsets.US_ASCII);
+        WalletFile.create(directory.resolve("purse"), DevKeys.key("any", 1));
+        Files.writeString(directory.resolve("token"), "secret", StandardCharsets.US_ASCII);
     }
 
     @Test
@@ -223,9 +223,9 @@ final class PaymentIT {
 
     private CommandOutput send(CannedResponses peer, String... more) {
         List<String> line = new ArrayList<>(
-                List.of("wallet", "send", folder.resolve("purse").toString()));
-        line.addAll(List.of("--notarise", folder.resolve("token").toString(), "--api", peer.url()));
-        line.addAll(List.of("--token-file", folder.resolve("token").toString()));
+                List.of("wallet", "send", directory.resolve("purse").toString()));
+        line.addAll(List.of("--notarise", directory.resolve("token").toString(), "--api", peer.url()));
+        line.addAll(List.of("--token-file", directory.resolve("token").toString()));
         line.addAll(Arrays.asList(more));
         return CommandOutput.by(line.toArray(String[]::new));
     }

@@ -23,7 +23,7 @@ final class PaymentsIT {
     private static final int PROCESSES = 4;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Kindling peer;
     private String payer;
@@ -31,9 +31,17 @@ final class PaymentsIT {
 
     @BeforeEach
     void startPeer() throws Exception {
-        Kindling.ask(folder, "network", "create", "shop", "--out", "shop", "--json");
+        Kindling.ask(directory, "network", "create", "shop", "--out", "shop", "--json");
         peer = Kindling.start(
-                folder, "peer", "--network", "shop", "--data", "p", "--validator", "shop/validator-1.wallet", "--json");
+                directory,
+                "peer",
+                "--network",
+                "shop",
+                "--data",
+                "p",
+                "--validator",
+                "shop/validator-1.wallet",
+                "--json");
         peer.ready();
         payer = address("shop/founder.wallet");
         payee = address("shop/validator-1.wallet");
@@ -49,7 +57,7 @@ final class PaymentsIT {
         List<Kindling> payments = new ArrayList<>();
         for (int i = 0; i < PROCESSES; i++) {
             payments.add(Kindling.start(
-                    folder, "wallet", "send", "shop/founder.wallet", "--to", payee + "=1", "--data", "p"));
+                    directory, "wallet", "send", "shop/founder.wallet", "--to", payee + "=1", "--data", "p"));
         }
         for (Kindling payment : payments) {
             Kindling.Said said = payment.end();
@@ -62,7 +70,7 @@ final class PaymentsIT {
     @Test
     void payerAndPayeeReadWhatAPaymentIsFor() throws Exception {
         JsonNode paid = Kindling.ask(
-                folder,
+                directory,
                 "wallet",
                 "send",
                 "shop/founder.wallet",
@@ -86,7 +94,15 @@ final class PaymentsIT {
     @Test
     void aReferenceCanBeAddedOnceToAnEarlierPayment() throws Exception {
         String id = Kindling.ask(
-                        folder, "wallet", "send", "shop/founder.wallet", "--to", payee + "=25", "--data", "p", "--json")
+                        directory,
+                        "wallet",
+                        "send",
+                        "shop/founder.wallet",
+                        "--to",
+                        payee + "=25",
+                        "--data",
+                        "p",
+                        "--json")
                 .path("id")
                 .asText();
 
@@ -118,9 +134,9 @@ final class PaymentsIT {
             "--save",
             "payment.tx"
         };
-        assertThat(Kindling.run(folder, sign).exitCode()).isZero();
+        assertThat(Kindling.run(directory, sign).exitCode()).isZero();
         Kindling.ask(
-                folder,
+                directory,
                 "wallet",
                 "send",
                 "shop/founder.wallet",
@@ -132,7 +148,7 @@ final class PaymentsIT {
                 "p",
                 "--json");
 
-        Kindling.Said said = Kindling.run(folder, "wallet", "submit", "payment.tx", "--data", "p");
+        Kindling.Said said = Kindling.run(directory, "wallet", "submit", "payment.tx", "--data", "p");
 
         String id = said.out().strip();
         assertThat(said.exitCode()).isEqualTo(ExitCode.REFUSED.code());
@@ -142,13 +158,13 @@ final class PaymentsIT {
 
     @Test
     void aBalanceThatCoversOnlyThePaymentIsRefusedBeforeThePayment() throws Exception {
-        long balance = Kindling.api(folder.resolve("p"))
+        long balance = Kindling.api(directory.resolve("p"))
                 .read("/v1/accounts/" + payer)
                 .path("balance")
                 .asLong();
 
         Kindling.Said said = Kindling.run(
-                folder,
+                directory,
                 "wallet",
                 "send",
                 "shop/founder.wallet",
@@ -166,7 +182,7 @@ final class PaymentsIT {
 
     private Kindling.Said refer(String payment, String text) throws Exception {
         return Kindling.run(
-                folder,
+                directory,
                 "wallet",
                 "send",
                 "shop/founder.wallet",
@@ -179,7 +195,8 @@ final class PaymentsIT {
     }
 
     private List<String> history(String address) throws Exception {
-        Kindling.Said said = Kindling.run(folder, "wallet", "history", address, "--kind", "transaction", "--data", "p");
+        Kindling.Said said =
+                Kindling.run(directory, "wallet", "history", address, "--kind", "transaction", "--data", "p");
         return said.out()
                 .lines()
                 .map(line -> line.replaceAll("^.*  ([0-9a-f]{64})", "$1"))
@@ -189,7 +206,7 @@ final class PaymentsIT {
     @Test
     void aTransactionSignedWithoutAPeerIsSubmittedFromAnotherMachine() throws Exception {
         Kindling.Said signed = Kindling.run(
-                folder,
+                directory,
                 "wallet",
                 "sign",
                 "shop/founder.wallet",
@@ -207,16 +224,16 @@ final class PaymentsIT {
         assertThat(signed.err()).contains("kindling wallet submit payment.tx");
 
         JsonNode paid =
-                Kindling.ask(folder, "wallet", "submit", "payment.tx", "--data", "p", "--wait", "final", "--json");
+                Kindling.ask(directory, "wallet", "submit", "payment.tx", "--data", "p", "--wait", "final", "--json");
 
         assertThat(paid.path("transaction").path("status").asText()).isEqualTo("final");
         assertThat(paid.path("transaction").path("reference").asText()).isEqualTo("Fee class 5b");
-        Kindling.Said again = Kindling.run(folder, "wallet", "submit", "payment.tx", "--data", "p");
+        Kindling.Said again = Kindling.run(directory, "wallet", "submit", "payment.tx", "--data", "p");
         assertThat(again.exitCode()).as(again.err()).isZero();
         assertThat(again.out().strip()).isEqualTo(paid.path("id").asText());
         assertThat(nextNonce()).as("a second submission pays nothing").isEqualTo(2);
-        Files.writeString(folder.resolve("note.tx"), "no transaction", StandardCharsets.UTF_8);
-        Kindling.Said wrong = Kindling.run(folder, "wallet", "submit", "note.tx", "--data", "p");
+        Files.writeString(directory.resolve("note.tx"), "no transaction", StandardCharsets.UTF_8);
+        Kindling.Said wrong = Kindling.run(directory, "wallet", "submit", "note.tx", "--data", "p");
         assertThat(wrong.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(wrong.err()).contains("'note.tx' is not a signed transaction");
     }
@@ -225,7 +242,7 @@ final class PaymentsIT {
     void aWaitingPaymentIsCancelledForAHigherFee() throws Exception {
         String wallet = "shop/founder.wallet";
         String payment = Kindling.ask(
-                        folder,
+                        directory,
                         "wallet",
                         "send",
                         wallet,
@@ -241,21 +258,21 @@ final class PaymentsIT {
                 .path("id")
                 .asText();
 
-        String cancellation = Kindling.ask(folder, "wallet", "cancel", wallet, payment, "--data", "p", "--json")
+        String cancellation = Kindling.ask(directory, "wallet", "cancel", wallet, payment, "--data", "p", "--json")
                 .path("id")
                 .asText();
 
-        ApiClient api = Kindling.api(folder.resolve("p"));
+        ApiClient api = Kindling.api(directory.resolve("p"));
         assertThat(api.read("/v1/txs/" + payment).path("status").asText()).isEqualTo("dropped");
         assertThat(api.read("/v1/txs/" + cancellation).path("fee").asLong()).isEqualTo(55);
     }
 
     private String address(String wallet) throws Exception {
-        return Kindling.run(folder, "wallet", "address", wallet).out().strip();
+        return Kindling.run(directory, "wallet", "address", wallet).out().strip();
     }
 
     private int nextNonce() throws IOException {
-        return Kindling.api(folder.resolve("p"))
+        return Kindling.api(directory.resolve("p"))
                 .read("/v1/accounts/" + payer)
                 .path("nextNonce")
                 .asInt();

@@ -15,11 +15,11 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 class PeerAsTrackerIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void newPeerJoinsThroughAPeerThatServesAsTracker() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(folder)) {
+        try (MinerCluster cluster = new MinerCluster(directory)) {
             Kindling tracker = cluster.beginTracker();
             cluster.peer("miner");
             Kindling keeper = cluster.peerWith("keeper", "--tracker", cluster.tracker(), "--serve-tracker", "active");
@@ -41,7 +41,7 @@ class PeerAsTrackerIT {
 
     @Test
     void standbyPeerRefusesAnnouncesWhileATrackerRuns() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(folder)) {
+        try (MinerCluster cluster = new MinerCluster(directory)) {
             cluster.beginTracker();
             Kindling bystander = cluster.peer("bystander");
             cluster.peerWith("newcomer", "--tracker", url(bystander));

@@ -24,7 +24,7 @@ final class PeerClassesIT {
             "com.hazelcast.core");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aValidatorWithATrackerLoadsNoLibraryThatItDoesNotNeed() throws Exception {
@@ -33,12 +33,12 @@ final class PeerClassesIT {
                 "create",
                 "village",
                 "--out",
-                folder.resolve("village").toString());
+                directory.resolve("village").toString());
         Map<String, String> logClasses = Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load:file=classes.txt");
 
-        try (Kindling tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--json");
+        try (Kindling tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
                 Kindling peer = Kindling.start(
-                        folder,
+                        directory,
                         logClasses,
                         "peer",
                         "--network",
@@ -53,7 +53,7 @@ final class PeerClassesIT {
             peer.ready();
             Patience.until(
                     "the peer has made a block",
-                    () -> Kindling.api(folder.resolve("me"))
+                    () -> Kindling.api(directory.resolve("me"))
                                     .read("/v1/status")
                                     .findPath("height")
                                     .asLong()
@@ -61,7 +61,7 @@ final class PeerClassesIT {
             peer.interrupt();
         }
 
-        String loaded = Files.readString(folder.resolve("classes.txt"));
+        String loaded = Files.readString(directory.resolve("classes.txt"));
         assertThat(loaded.contains("io.micronaut.http.client"))
                 .as("the tracker client is listed")
                 .isTrue();

@@ -41,14 +41,14 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 final class PeerIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
 
     @BeforeEach
     void createNetwork() throws Exception {
         Kindling.ask(
-                folder,
+                directory,
                 "network",
                 "create",
                 "village",
@@ -73,7 +73,7 @@ final class PeerIT {
         JsonNode ready = startPeer("--api-listen", "0.0.0.0:0", "--api-host", "village.example")
                 .ready();
 
-        assertThat(Kindling.ask(folder, "status", "--data", "me", "--json").path("node"))
+        assertThat(Kindling.ask(directory, "status", "--data", "me", "--json").path("node"))
                 .isEqualTo(ready.path("node"));
         int port = URI.create(ready.path("api").asText()).getPort();
         assertThat(answerTo(port, "village.example")).startsWith("HTTP/1.1 200");
@@ -95,7 +95,7 @@ final class PeerIT {
 
     @Test
     void resumedPeerAcceptsRewardAddressWithCustomPrefix() throws Exception {
-        String alice = Kindling.ask(folder, "wallet", "new", "alice.wallet", "--prefix", "vi", "--json")
+        String alice = Kindling.ask(directory, "wallet", "new", "alice.wallet", "--prefix", "vi", "--json")
                 .path("address")
                 .asText();
         Kindling first = startPeer();
@@ -107,7 +107,7 @@ final class PeerIT {
 
         Patience.until(
                 "alice has mined",
-                () -> Kindling.api(folder.resolve("me"))
+                () -> Kindling.api(directory.resolve("me"))
                                 .read("/v1/accounts/" + alice)
                                 .path("balance")
                                 .asLong()
@@ -126,7 +126,7 @@ final class PeerIT {
         assertThat(asking.path("mining").asBoolean()).isTrue();
         assertThat(resumed.path("trackers")).isEmpty();
         assertThat(resumed.path("mining").asBoolean(true)).isFalse();
-        assertThat(Kindling.ask(folder, "status", "--data", "me", "--json")
+        assertThat(Kindling.ask(directory, "status", "--data", "me", "--json")
                         .path("mining")
                         .asBoolean(true))
                 .isFalse();
@@ -136,12 +136,12 @@ final class PeerIT {
     void stoppedPeerLeavesNoApiUrl() throws Exception {
         Kindling peer = startPeer();
         peer.ready();
-        assertThat(folder.resolve("me").resolve("api.url")).exists();
+        assertThat(directory.resolve("me").resolve("api.url")).exists();
 
         Kindling.Said said = peer.interrupt();
 
         assertThat(said.exitCode()).as(said.err()).isZero();
-        assertThat(folder.resolve("me").resolve("api.url")).doesNotExist();
+        assertThat(directory.resolve("me").resolve("api.url")).doesNotExist();
     }
 
     @Test
@@ -175,11 +175,11 @@ final class PeerIT {
         HttpServer otherPeer = stranger(sent);
         try {
             Files.writeString(
-                    folder.resolve("me").resolve("api.url"),
+                    directory.resolve("me").resolve("api.url"),
                     "http://127.0.0.1:" + otherPeer.getAddress().getPort());
 
             Kindling.Said said = Kindling.run(
-                    folder, "wallet", "send", "village/founder.wallet", "--notarise", "me/api.url", "--data", "me");
+                    directory, "wallet", "send", "village/founder.wallet", "--notarise", "me/api.url", "--data", "me");
 
             assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.NOT_READY.code());
             assertThat(said.err()).contains("another peer");
@@ -223,7 +223,7 @@ final class PeerIT {
     }
 
     private Kindling start(String... line) throws IOException {
-        Kindling process = Kindling.start(folder, line);
+        Kindling process = Kindling.start(directory, line);
         running.add(process);
         return process;
     }

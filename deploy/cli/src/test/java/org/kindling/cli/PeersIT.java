@@ -18,7 +18,7 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 final class PeersIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
     private JsonNode friend;
@@ -26,7 +26,7 @@ final class PeersIT {
     @BeforeEach
     void startTwoUnconnectedPeers() throws Exception {
         Kindling.ask(
-                folder,
+                directory,
                 "network",
                 "create",
                 "village",
@@ -66,7 +66,7 @@ final class PeersIT {
     private JsonNode outcome(String endpoint) throws Exception {
         List<JsonNode> outcomes = new ArrayList<>();
         Patience.until("the dial to " + endpoint + " has a result", () -> {
-            outcomes.add(Kindling.ask(folder, "peers", "add", endpoint, "--data", "me", "--json"));
+            outcomes.add(Kindling.ask(directory, "peers", "add", endpoint, "--data", "me", "--json"));
             return !outcomes.get(outcomes.size() - 1).path("state").asText().equals("calling");
         });
         return outcomes.get(outcomes.size() - 1);
@@ -88,7 +88,7 @@ final class PeersIT {
 
     @Test
     void recordIsAnchoredOnceUnlessRequestedAgain() throws Exception {
-        String founder = folder.resolve("village").resolve("founder.wallet").toString();
+        String founder = directory.resolve("village").resolve("founder.wallet").toString();
         CommandOutput first = run("peers", "anchor", "--wallet", founder);
         assertThat(first.exitCode()).as(first.err()).isZero();
         CommandOutput early = run("peers", "anchor", "--wallet", founder);
@@ -107,8 +107,8 @@ final class PeersIT {
 
     @Test
     void sendReportsTheBlockAndAMissingBalance() throws Exception {
-        String founder = folder.resolve("village").resolve("founder.wallet").toString();
-        String purse = folder.resolve("poor.wallet").toString();
+        String founder = directory.resolve("village").resolve("founder.wallet").toString();
+        String purse = directory.resolve("poor.wallet").toString();
         String address = CommandOutput.by("wallet", "new", purse).out().strip();
 
         CommandOutput paid = run("wallet", "send", founder, "--to", address + "=25", "--wait", "available:1");
@@ -122,14 +122,14 @@ final class PeersIT {
 
     private CommandOutput run(String... line) {
         List<String> all = new ArrayList<>(List.of(line));
-        all.addAll(List.of("--data", folder.resolve("me").toString()));
+        all.addAll(List.of("--data", directory.resolve("me").toString()));
         return CommandOutput.by(all.toArray(String[]::new));
     }
 
     private Kindling startPeer(String data, String... more) throws Exception {
         List<String> line = new ArrayList<>(List.of("peer", "--network", "village", "--data", data, "--json"));
         line.addAll(List.of(more));
-        Kindling process = Kindling.start(folder, line.toArray(String[]::new));
+        Kindling process = Kindling.start(directory, line.toArray(String[]::new));
         running.add(process);
         return process;
     }

@@ -32,12 +32,12 @@ final class PeersOfOneSchool {
 
     public static void main(String[] line) throws Exception {
         NetworkSpec network = NetworkFiles.read(Path.of(line[0]));
-        Path folder = Path.of(line[2]);
+        Path directory = Path.of(line[2]);
         Facilities facilities = Facilities.open();
         Limits limits = Limits.standard();
         List<PeerNode> peers = new ArrayList<>();
         for (String host : line[3].split(",", -1)) {
-            PeerOptions options = PeerOptions.in(folder.resolve(host))
+            PeerOptions options = PeerOptions.in(directory.resolve(host))
                     .of(network)
                     .listeningOn(host, PORT)
                     .within(limits.withLinks(limits.links().withOutboundMax(LINKS_MAX)))

@@ -13,13 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
-/** Three machines with empty folders become a private network with six commands, the last of which stores a record. */
+/**
+ * Three machines with empty directories become a private network with six commands, the last of which stores a record.
+ */
 @Tag("interop")
 final class PrivateNetworkStartInteropIT {
     private static final List<String> ADDRESSES = List.of("203.0.113.10", "198.51.100.21", "198.51.100.22");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
 
@@ -29,7 +31,7 @@ final class PrivateNetworkStartInteropIT {
     }
 
     private Kindling command(NetworkNamespaces machines, int machine, String line) throws Exception {
-        Path home = Files.createDirectories(folder.resolve("machine-" + machine));
+        Path home = Files.createDirectories(directory.resolve("machine-" + machine));
         return Kindling.start(machines.on(machine), home, line.split(" "));
     }
 
@@ -67,7 +69,7 @@ final class PrivateNetworkStartInteropIT {
             service(machines, 2, "peer --join " + invitation + " --data me --listen 198.51.100.22:7000");
             tracker.kill();
 
-            Files.writeString(folder.resolve("machine-1/minutes.txt"), "We meet on Monday.");
+            Files.writeString(directory.resolve("machine-1/minutes.txt"), "We meet on Monday.");
             String id = ask(machines, 1, "wallet send me --notarise minutes.txt --data me --wait final");
 
             for (int machine = 0; machine < ADDRESSES.size(); machine++) {

@@ -40,7 +40,7 @@ final class ProcessClub {
     private static final int FOUNDERS_MAX = 4;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path folder;
+    private final Path directory;
     private final ClubMachines machines;
     private final ClubPlan plan;
 
@@ -58,11 +58,11 @@ final class ProcessClub {
     private List<String> lastDecision = List.of();
     private int files;
 
-    ProcessClub(Path folder, ClubMachines machines, ClubPlan plan, String slot) throws Exception {
-        this.folder = folder;
+    ProcessClub(Path directory, ClubMachines machines, ClubPlan plan, String slot) throws Exception {
+        this.directory = directory;
         this.machines = machines;
         this.plan = plan;
-        Path club = folder.resolve("club");
+        Path club = directory.resolve("club");
         int founders = Math.min(plan.validators(), FOUNDERS_MAX);
         String profile = plan.access().name().toLowerCase(Locale.ROOT);
         require(words(
@@ -122,7 +122,8 @@ final class ProcessClub {
             case STRANGER ->
                 hasRoom()
                         && staysOut(
-                                "--network", folder.resolve("club/network.spec").toString());
+                                "--network",
+                                directory.resolve("club/network.spec").toString());
             case STOP -> with(step.target(dispensable()), this::stop);
             case START -> with(step.target(stopped()), machine -> hasRoom() && start(machine));
             case RESTART -> with(step.target(machines.running()), this::start);
@@ -262,7 +263,7 @@ final class ProcessClub {
         if (!canDecide()) {
             return false;
         }
-        Path file = folder.resolve(++files + ".invitation");
+        Path file = directory.resolve(++files + ".invitation");
         Optional<JsonNode> created = approved(
                 step, "invite", "capsule", words("create --role", role, "--uses", uses, "--name", "guest-" + files));
         assertThat(created).as("an invitation is created").isPresent();
@@ -284,7 +285,7 @@ final class ProcessClub {
         }
         String file = invitation.path("file").asText();
         if (!isOpen) {
-            return staysOut("--network", folder.resolve("club/network.spec").toString(), "--join", file);
+            return staysOut("--network", directory.resolve("club/network.spec").toString(), "--join", file);
         }
         awaitMembership(machines.add(Optional.empty(), "--join", file));
         return true;
@@ -325,11 +326,11 @@ final class ProcessClub {
     }
 
     private Path minutes() throws IOException {
-        return Files.writeString(folder.resolve(++files + ".txt"), "minutes " + files);
+        return Files.writeString(directory.resolve(++files + ".txt"), "minutes " + files);
     }
 
     private String newWallet() throws IOException {
-        Path wallet = folder.resolve(++files + ".wallet");
+        Path wallet = directory.resolve(++files + ".wallet");
         require(words("wallet new", wallet));
         signer(wallet);
         return wallet.toString();
@@ -430,7 +431,7 @@ final class ProcessClub {
     /** The result; empty if the command refuses. Any other failure fails the test. */
     private Optional<JsonNode> run(List<String> line) throws IOException {
         CommandOutput output = CommandOutput.by(words(line, "--json").toArray(String[]::new));
-        String shown = String.join(" ", line).replace(folder + "/", "").replaceAll("(\\S{24})\\S+", "$1…");
+        String shown = String.join(" ", line).replace(directory + "/", "").replaceAll("(\\S{24})\\S+", "$1…");
         boolean isRefused = output.exitCode() == ExitCode.REFUSED.code();
         System.out.println("  " + shown
                 + (isRefused ? ": refused, " + output.failure().path("reason").asText() : ""));

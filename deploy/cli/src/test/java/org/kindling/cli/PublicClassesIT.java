@@ -20,27 +20,27 @@ final class PublicClassesIT {
     private static final long SECONDS_MAX = 240;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aProgramCompilesAndRuns() throws Exception {
         Path source = Path.of(getClass().getResource("Program.java").toURI());
-        Path classes = Files.createDirectory(folder.resolve("classes"));
+        Path classes = Files.createDirectory(directory.resolve("classes"));
         int errors = ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-cp", ClassArchive.JAR.toString(), "-d", classes.toString(), source.toString());
         assertThat(errors).as("compiler errors are on stderr").isZero();
 
-        try (Kindling peer = Kindling.start(folder, "up", "--peers", "1", "--data", "net", "--json")) {
-            Path data = folder.resolve(
+        try (Kindling peer = Kindling.start(directory, "up", "--peers", "1", "--data", "net", "--json")) {
+            Path data = directory.resolve(
                     peer.ready().path("peers").path(0).path("data").asText());
-            Path out = folder.resolve("out.txt");
+            Path out = directory.resolve("out.txt");
             Process program = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
                             "-cp",
                             classes + File.pathSeparator + ClassArchive.JAR,
                             "Program",
-                            folder.toString(),
+                            directory.toString(),
                             Files.readString(data.resolve("api.url")).strip(),
                             Files.readString(data.resolve("api.token")).strip())
                     .redirectErrorStream(true)

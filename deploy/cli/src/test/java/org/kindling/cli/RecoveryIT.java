@@ -36,14 +36,14 @@ final class RecoveryIT {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SplittableRandom random = new SplittableRandom(17);
 
     @Test
     void afterEveryFaultAllPeersAndANewOneReportANewFinalBlock() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(PEERS + 1);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, VALIDATORS, folder, "--slot", "2s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, VALIDATORS, directory, "--slot", "2s")) {
             for (int number = VALIDATORS + 1; number <= PEERS; number++) {
                 cluster.follow(number);
             }

@@ -31,7 +31,7 @@ final class RecoveryPageIT {
     private static final int LATELY_BLOCKS = 4;
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     /** Peers started by commands of the page, by data directory. */
     private final Map<String, Kindling> peers = new LinkedHashMap<>();
@@ -82,7 +82,8 @@ final class RecoveryPageIT {
 
     @Test
     void stolenKey() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(2, folder, "--slot", "1s", "--unstake-delay", "1s")) {
+        try (ValidatorCluster cluster =
+                ValidatorCluster.of(2, directoryPath, "--slot", "1s", "--unstake-delay", "1s")) {
             cluster.makesNewBlocksFinal(1);
             cluster.kill(2);
             shell("mv peer-2 me");
@@ -95,7 +96,7 @@ final class RecoveryPageIT {
             cluster.makesNewBlocksFinal(1);
             Patience.until(
                     "the new key votes",
-                    () -> Kindling.api(folder.resolve(ME))
+                    () -> Kindling.api(directoryPath.resolve(ME))
                             .read("/v1/status")
                             .path("validator")
                             .path("votes")
@@ -105,7 +106,7 @@ final class RecoveryPageIT {
 
     @Test
     void lostFounder() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(1, folder, "--slot", "1s")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(1, directoryPath, "--slot", "1s")) {
             cluster.follow(2);
             cluster.makesNewBlocksFinal(2);
             cluster.kill(1);
@@ -121,9 +122,10 @@ final class RecoveryPageIT {
     /** Copies of a key behave as in a private network, which only adds checks of links. */
     @Test
     void communityNetwork() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", "community")) {
+        try (ValidatorCluster cluster =
+                ValidatorCluster.of(3, directoryPath, "--slot", "500ms", "--profile", "community")) {
             appointAnna(cluster);
-            Files.createSymbolicLink(folder.resolve(ME), folder.resolve("peer-1"));
+            Files.createSymbolicLink(directoryPath.resolve(ME), directoryPath.resolve("peer-1"));
 
             replaceValidators(cluster, "anna");
         }
@@ -132,7 +134,8 @@ final class RecoveryPageIT {
     /** One network goes through all sections, because starting one takes longer than most of them. */
     @Test
     void privateNetwork() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(3, folder, "--slot", "500ms", "--profile", "private")) {
+        try (ValidatorCluster cluster =
+                ValidatorCluster.of(3, directoryPath, "--slot", "500ms", "--profile", "private")) {
             appointAnna(cluster);
             execute("kindling backup --data anna backup/anna");
 
@@ -141,7 +144,7 @@ final class RecoveryPageIT {
             follow("Lost disk");
             awaitVotes(
                     cluster,
-                    WalletFile.publicKey(folder.resolve("village/validator-2.wallet"))
+                    WalletFile.publicKey(directoryPath.resolve("village/validator-2.wallet"))
                             .hex(),
                     4);
 
@@ -201,7 +204,7 @@ final class RecoveryPageIT {
     }
 
     private JsonNode status(String data) throws IOException {
-        return Kindling.api(folder.resolve(data)).read("/v1/status");
+        return Kindling.api(directoryPath.resolve(data)).read("/v1/status");
     }
 
     private String keyOf(String data) throws IOException {
@@ -222,7 +225,7 @@ final class RecoveryPageIT {
     }
 
     private ValidatorCluster cluster() throws Exception {
-        ValidatorCluster cluster = ValidatorCluster.of(2, folder, "--slot", "1s");
+        ValidatorCluster cluster = ValidatorCluster.of(2, directoryPath, "--slot", "1s");
         cluster.makesNewBlocksFinal(1);
         return cluster;
     }
@@ -283,7 +286,7 @@ final class RecoveryPageIT {
             run(words);
         } else {
             Kindling.Said said =
-                    Kindling.run(folder, words.subList(1, words.size()).toArray(String[]::new));
+                    Kindling.run(directoryPath, words.subList(1, words.size()).toArray(String[]::new));
             assertThat(said.exitCode()).as("%s: %s", line, said.err()).isZero();
             if (line.startsWith("kindling wallet new")) {
                 placeholders.put("ADDRESS", said.out().strip());
@@ -302,14 +305,14 @@ final class RecoveryPageIT {
         }
         List<String> options = new ArrayList<>(words.subList(1, words.size()));
         options.add("--json");
-        Kindling peer = Kindling.start(folder, options.toArray(String[]::new));
+        Kindling peer = Kindling.start(directoryPath, options.toArray(String[]::new));
         peers.put(data, peer);
         peer.ready();
     }
 
     private void shell(String line) throws Exception {
         Process process = new ProcessBuilder("bash", "-c", line)
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .inheritIO()
                 .start();
         assertThat(process.waitFor()).as(line).isZero();

@@ -36,13 +36,13 @@ final class ReleasedDataIT {
     private static final int FINAL_HEIGHT = 59;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private void unpack(String release) throws IOException {
         try (InputStream resource = ReleasedDataIT.class.getResourceAsStream("release-" + release + ".zip");
                 ZipInputStream zip = new ZipInputStream(resource)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path target = folder.resolve(entry.getName());
+                Path target = directory.resolve(entry.getName());
                 if (entry.isDirectory()) {
                     Files.createDirectories(target);
                 } else {
@@ -62,9 +62,9 @@ final class ReleasedDataIT {
     })
     void everythingIsStillThere(String data, int height, String head) throws Exception {
         unpack("e0c625c");
-        try (Kindling peer = Kindling.start(folder, "peer", "--data", data, "--json")) {
+        try (Kindling peer = Kindling.start(directory, "peer", "--data", data, "--json")) {
             peer.ready();
-            ApiClient api = Kindling.api(folder.resolve(data));
+            ApiClient api = Kindling.api(directory.resolve(data));
 
             JsonNode tip = api.read("/v1/head");
             assertThat(tip.path("height").asInt()).isEqualTo(height);
@@ -85,14 +85,14 @@ final class ReleasedDataIT {
     void bothValidatorsContinueTheirChain() throws Exception {
         unpack("e0c625c");
         try (Kindling tracker =
-                        Kindling.start(folder, "tracker", "--data", "tracker", "--listen", "127.0.0.1:0", "--json");
+                        Kindling.start(directory, "tracker", "--data", "tracker", "--listen", "127.0.0.1:0", "--json");
                 Kindling closed = validator("closed", 1, tracker);
                 Kindling killed = validator("killed", 2, tracker)) {
             closed.ready();
             killed.ready();
 
             for (String data : List.of("closed", "killed")) {
-                ApiClient api = Kindling.api(folder.resolve(data));
+                ApiClient api = Kindling.api(directory.resolve(data));
                 Patience.until(
                         "a new block is final at " + data,
                         () -> api.read("/v1/finality")
@@ -107,9 +107,9 @@ final class ReleasedDataIT {
     @Test
     void anOpenNetworkKeepsItsFrozenBlocksAndWhatIsInThem() throws Exception {
         unpack("9e8d7a8");
-        try (Kindling peer = Kindling.start(folder, "peer", "--data", "open", "--json")) {
+        try (Kindling peer = Kindling.start(directory, "peer", "--data", "open", "--json")) {
             peer.ready();
-            ApiClient api = Kindling.api(folder.resolve("open"));
+            ApiClient api = Kindling.api(directory.resolve("open"));
 
             assertThat(api.read("/v1/head").path("id").asText())
                     .isEqualTo("4ffee8921629c4327fdf97284739bcc297a93452cb26943ebfd9400b2556a9ff");
@@ -130,7 +130,7 @@ final class ReleasedDataIT {
     void aPrivateNetworkContinuesWithItsMembersAndEncryptedKeys() throws Exception {
         unpack("9e8d7a8");
         try (Kindling peer = Kindling.start(
-                folder,
+                directory,
                 "peer",
                 "--data",
                 "private",
@@ -140,7 +140,7 @@ final class ReleasedDataIT {
                 "club/validator-1.wallet",
                 "--json")) {
             assertThat(peer.ready().path("node").asText()).isEqualTo("8ae58b6fa5dcdd81af3b8ef4c873bd83a9434fff");
-            ApiClient api = Kindling.api(folder.resolve("private"));
+            ApiClient api = Kindling.api(directory.resolve("private"));
 
             JsonNode members = api.read("/v1/members").path("members");
             assertThat(members.findValuesAsText("role")).containsExactly("admin", "validator", "member", "member");
@@ -176,7 +176,7 @@ final class ReleasedDataIT {
     }
 
     private String file(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     private static void assertNothingWasRepaired(ApiClient api) throws IOException {
@@ -186,7 +186,7 @@ final class ReleasedDataIT {
 
     private Kindling validator(String data, int number, Kindling tracker) throws Exception {
         return Kindling.start(
-                folder,
+                directory,
                 "peer",
                 "--data",
                 data,

@@ -24,11 +24,11 @@ final class RestartEclipseIT {
     private static final Duration BACK = Duration.ofSeconds(30);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void floodedPeerDialsAnHonestPeerAfterEachRestart() throws Exception {
-        try (HonestPeersFixture network = new HonestPeersFixture(folder, HONEST, HOSTILE)) {
+        try (HonestPeersFixture network = new HonestPeersFixture(directory, HONEST, HOSTILE)) {
             network.start();
             network.awaitLinks(SETTLED);
             network.attack(new SybilProcess.Plan(1, 1, Duration.ofSeconds(20)), List.of(VICTIM));

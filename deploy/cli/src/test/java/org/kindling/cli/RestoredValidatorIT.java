@@ -23,13 +23,13 @@ final class RestoredValidatorIT {
     private static final Duration ISOLATION = Duration.ofSeconds(15);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void itSignsNothingAloneAndNeverContradictsItself() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(2, folder, "--slot", "1s")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(2, directory, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(2);
-            Kindling.run(folder, "backup", "--data", "peer-2", "copy");
+            Kindling.run(directory, "backup", "--data", "peer-2", "copy");
             copy(WALLET, "copy.wallet");
             copy(WALLET + ".peer", "copy.wallet.peer");
             cluster.makesNewBlocksFinal(2);
@@ -38,13 +38,14 @@ final class RestoredValidatorIT {
             cluster.kill(2);
 
             cluster.loseDisk(2);
-            Files.move(folder.resolve("copy"), folder.resolve("peer-2"));
+            Files.move(directory.resolve("copy"), directory.resolve("peer-2"));
             copy("copy.wallet", WALLET);
             copy("copy.wallet.peer", WALLET + ".peer");
             cluster.beginAgain(2);
             Instant isolatedUntil = Instant.now().plus(ISOLATION);
             Patience.until("it was alone for long", () -> Instant.now().isAfter(isolatedUntil));
-            assertThat(folder.resolve(WALLET + ".peer")).hasSameTextualContentAs(folder.resolve("copy.wallet.peer"));
+            assertThat(directory.resolve(WALLET + ".peer"))
+                    .hasSameTextualContentAs(directory.resolve("copy.wallet.peer"));
 
             cluster.beginAgain(1, "--tracker", cluster.tracker());
             cluster.makesNewBlocksFinal(1);
@@ -55,8 +56,8 @@ final class RestoredValidatorIT {
 
     private void copy(String from, String to) throws Exception {
         Files.copy(
-                folder.resolve(from),
-                folder.resolve(to),
+                directory.resolve(from),
+                directory.resolve(to),
                 StandardCopyOption.REPLACE_EXISTING,
                 StandardCopyOption.COPY_ATTRIBUTES);
     }

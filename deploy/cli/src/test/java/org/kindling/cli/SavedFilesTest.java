@@ -71,16 +71,16 @@ final class SavedFilesTest {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path wallet;
 
     @BeforeEach
     void createNetwork() {
-        wallet = folder.resolve("w");
+        wallet = directory.resolve("w");
         WalletFile.create(wallet, DevKeys.key("any", 1));
         NetworkFiles.write(
-                folder,
+                directory,
                 MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of())));
     }
 
@@ -106,7 +106,7 @@ final class SavedFilesTest {
     @ParameterizedTest
     @EnumSource
     void signedTransaction(Saved saved) throws Exception {
-        Path payment = folder.resolve("payment");
+        Path payment = directory.resolve("payment");
         String recipient =
                 output("wallet", "address", wallet.toString()).strip().split("\\s", 2)[0];
         output(
@@ -114,7 +114,7 @@ final class SavedFilesTest {
                 "sign",
                 wallet.toString(),
                 "--network",
-                folder.toString(),
+                directory.toString(),
                 "--nonce",
                 "0",
                 "--to",
@@ -134,7 +134,7 @@ final class SavedFilesTest {
     @ParameterizedTest
     @EnumSource
     void failurePlan(Saved saved) throws Exception {
-        Path plan = Files.writeString(folder.resolve("plan.yaml"), "seconds: 9\nevents:\n  - {at: 20, kil: 60%}\n");
+        Path plan = Files.writeString(directory.resolve("plan.yaml"), "seconds: 9\nevents:\n  - {at: 20, kil: 60%}\n");
 
         saved.again(plan);
 
@@ -146,7 +146,7 @@ final class SavedFilesTest {
     @ParameterizedTest
     @EnumSource
     void secretOfATrackerCluster(Saved saved) throws Exception {
-        Path secret = folder.resolve("secret");
+        Path secret = directory.resolve("secret");
         PrivateFiles.write(secret, "zwölf Boxkämpfer\njagen Viktor\n".getBytes(StandardCharsets.UTF_8));
         Bytes before = secretIn(secret);
 
@@ -170,7 +170,7 @@ final class SavedFilesTest {
                 new Checkpoint(Slot.of(8), Hash.sha256(new byte[2])),
                 List.of(DevKeys.key("any", 2).publicKey()));
         RecoveryStatement signed = new RecoveryStatement(content, List.of()).signedBy(operator);
-        Path statement = folder.resolve("lost.json");
+        Path statement = directory.resolve("lost.json");
         signed.write(statement);
 
         saved.again(statement);
@@ -182,19 +182,19 @@ final class SavedFilesTest {
     @EnumSource
     void recoveryWords(Saved saved) throws Exception {
         CommandOutput created =
-                CommandOutput.by("wallet", "new", folder.resolve("new").toString(), "--words");
-        Path words = Files.writeString(folder.resolve("words"), created.err().toUpperCase(Locale.ROOT));
+                CommandOutput.by("wallet", "new", directory.resolve("new").toString(), "--words");
+        Path words = Files.writeString(directory.resolve("words"), created.err().toUpperCase(Locale.ROOT));
 
         saved.again(words);
 
-        assertThat(output("wallet", "restore", folder.resolve("again").toString(), "--words-file", words.toString()))
+        assertThat(output("wallet", "restore", directory.resolve("again").toString(), "--words-file", words.toString()))
                 .isEqualTo(created.out());
     }
 
     @ParameterizedTest
     @EnumSource
     void passphrase(Saved saved) throws Exception {
-        Path passphrase = Files.writeString(folder.resolve("passphrase"), "тайный пароль\n");
+        Path passphrase = Files.writeString(directory.resolve("passphrase"), "тайный пароль\n");
 
         saved.again(passphrase);
 
@@ -207,7 +207,7 @@ final class SavedFilesTest {
     @EnumSource
     void invitation(Saved saved) throws Exception {
         Capsule capsule = MailedTextTest.capsule(1);
-        Path file = Files.writeString(folder.resolve("invitation"), capsule.text() + "\n");
+        Path file = Files.writeString(directory.resolve("invitation"), capsule.text() + "\n");
 
         saved.again(file);
 
@@ -217,7 +217,7 @@ final class SavedFilesTest {
     @ParameterizedTest
     @EnumSource
     void longList(Saved saved) throws Exception {
-        Path file = Files.writeString(folder.resolve("blocklist"), "one\ntwo # zwölf\n");
+        Path file = Files.writeString(directory.resolve("blocklist"), "one\ntwo # zwölf\n");
         saved.again(file);
         List<String> lines = new ArrayList<>();
 
@@ -242,7 +242,7 @@ final class SavedFilesTest {
                 "compare BIG"
             })
     void aHugeFileIsRefusedInOneSentence(String line) throws Exception {
-        Path big = folder.resolve("big.iso");
+        Path big = directory.resolve("big.iso");
         try (RandomAccessFile sparse = new RandomAccessFile(big.toFile(), "rw")) {
             sparse.setLength(3L << 30);
         }
@@ -278,7 +278,7 @@ final class SavedFilesTest {
     }
 
     private CommandOutput run(String line) {
-        return CommandOutput.by(line.replace("NEW", folder.resolve("new").toString())
+        return CommandOutput.by(line.replace("NEW", directory.resolve("new").toString())
                 .replace("WALLET", wallet.toString())
                 .split(" ", -1));
     }

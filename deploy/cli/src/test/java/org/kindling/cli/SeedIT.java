@@ -14,7 +14,7 @@ import org.kindling.tracker.Patience;
 /** Options for sources of peers other than trackers. */
 final class SeedIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
 
@@ -24,10 +24,10 @@ final class SeedIT {
     }
 
     private JsonNode startPeer(String... more) throws Exception {
-        Kindling.ask(folder, "network", "create", "village", "--out", "village", "--prefix", "vi", "--json");
+        Kindling.ask(directory, "network", "create", "village", "--out", "village", "--prefix", "vi", "--json");
         List<String> arguments = new ArrayList<>(List.of("peer", "--network", "village", "--data", "me", "--json"));
         arguments.addAll(List.of(more));
-        Kindling peer = Kindling.start(folder, arguments.toArray(String[]::new));
+        Kindling peer = Kindling.start(directory, arguments.toArray(String[]::new));
         running.add(peer);
         return peer.ready();
     }
@@ -36,7 +36,7 @@ final class SeedIT {
     void capsuleCommandPrintsZoneFileLines() throws Exception {
         startPeer();
 
-        JsonNode zone = Kindling.ask(folder, "capsule", "--data", "me", "--dns-zone", "seed.example", "--json")
+        JsonNode zone = Kindling.ask(directory, "capsule", "--data", "me", "--dns-zone", "seed.example", "--json")
                 .path("zone");
 
         assertThat(zone).hasSize(1);
@@ -50,7 +50,7 @@ final class SeedIT {
         assertThat(ready.path("endpoint").asText()).isEmpty();
         Patience.until("both ways in say why they are not used", () -> {
             String sources =
-                    Kindling.api(folder.resolve("me")).read("/v1/discovery").toString();
+                    Kindling.api(directory.resolve("me")).read("/v1/discovery").toString();
             return sources.split("switched off: it would go around the proxy", -1).length == 3;
         });
     }

@@ -19,7 +19,7 @@ final class ShowInteropIT {
     private static final int PORT = 8080;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aPeerOnAnotherMachineJoinsWithTheInvitationOnThePage() throws Exception {
@@ -27,7 +27,7 @@ final class ShowInteropIT {
             String page = machines.desk(0) + ":" + PORT;
             try (Kindling show = Kindling.start(
                     machines.on(0),
-                    folder,
+                    directory,
                     "show",
                     "--only",
                     "hybrid",
@@ -44,7 +44,7 @@ final class ShowInteropIT {
 
                 try (Kindling visitor = Kindling.start(
                         machines.on(1),
-                        folder,
+                        directory,
                         "peer",
                         "--join",
                         invitation(page),
@@ -70,7 +70,7 @@ final class ShowInteropIT {
     }
 
     private long height(NetworkNamespaces machines) throws Exception {
-        try (Kindling status = Kindling.start(machines.on(1), folder, "status", "--data", "visitor", "--json")) {
+        try (Kindling status = Kindling.start(machines.on(1), directory, "status", "--data", "visitor", "--json")) {
             return status.end().json().path("head").path("height").asLong();
         }
     }

@@ -20,7 +20,7 @@ final class ShowPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private record Network(Locator panel) {
         static Network of(Page page, String name) {
@@ -39,7 +39,7 @@ final class ShowPageIT {
     @Test
     void everyNetworkShowsWhatAFailureDoesToIt() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(folder, "show", "--peers", "5", "--json");
+        try (Kindling show = Kindling.start(directory, "show", "--peers", "5", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network server = Network.of(page, "Client-server");
@@ -86,7 +86,7 @@ final class ShowPageIT {
     @Test
     void theServerWinsInASplitAndPureP2pWhenTheTrackerLies() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(folder, "show", "--peers", "4", "--json");
+        try (Kindling show = Kindling.start(directory, "show", "--peers", "4", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network server = Network.of(page, "Client-server");
@@ -124,17 +124,17 @@ final class ShowPageIT {
     @Test
     void theNetworkOfUpHasThePageToo() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling up = Kindling.start(folder, "up", "--peers", "4", "--data", "net", "--json");
+        try (Kindling up = Kindling.start(directory, "up", "--peers", "4", "--data", "net", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(up.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.LIGHT);
             Network network = Network.of(page, "Hybrid");
             network.shows("no payments at the moment");
 
-            String payee = Kindling.ask(folder, "wallet", "address", "net/dev-2.wallet", "--json")
+            String payee = Kindling.ask(directory, "wallet", "address", "net/dev-2.wallet", "--json")
                     .path("address")
                     .asText();
             Kindling.ask(
-                    folder,
+                    directory,
                     "wallet",
                     "send",
                     "net/dev-1.wallet",

@@ -18,20 +18,20 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 final class ShutdownIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path temporary;
     private Map<String, String> environment;
 
     @BeforeEach
     void useAnotherTemporaryDirectory() throws IOException {
-        temporary = Files.createDirectory(folder.resolve("temporary"));
+        temporary = Files.createDirectory(directory.resolve("temporary"));
         environment = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
     }
 
     @Test
     void aBenchmarkEndsItsTrackerAndDeletesItsFiles() throws Exception {
-        try (Kindling bench = Kindling.start(folder, environment, "bench", "tracker", "--registered", "0")) {
+        try (Kindling bench = Kindling.start(directory, environment, "bench", "tracker", "--registered", "0")) {
             ProcessHandle process = ProcessHandle.of(bench.pid()).orElseThrow();
             Patience.until("a tracker runs", () -> process.children().count() == 1);
             ProcessHandle tracker = process.children().findFirst().orElseThrow();
@@ -46,11 +46,12 @@ final class ShutdownIT {
 
     @Test
     void aKilledPeerLeavesNoTemporaryFiles() throws Exception {
-        Kindling.run(folder, "network", "create", "village", "--out", "village");
+        Kindling.run(directory, "network", "create", "village", "--out", "village");
         try (Kindling peer =
-                Kindling.start(folder, environment, "peer", "--data", "me", "--network", "village", "--json")) {
+                Kindling.start(directory, environment, "peer", "--data", "me", "--network", "village", "--json")) {
             peer.ready();
-            Patience.until("it has opened its index", () -> Files.exists(folder.resolve("me/index/transactions.db")));
+            Patience.until(
+                    "it has opened its index", () -> Files.exists(directory.resolve("me/index/transactions.db")));
         }
 
         assertThat(files()).isEmpty();
@@ -58,13 +59,13 @@ final class ShutdownIT {
 
     @Test
     void theNextBenchmarkDeletesTheFilesOfAKilledOne() throws Exception {
-        try (Kindling killed = Kindling.start(folder, environment, "bench", "sync")) {
+        try (Kindling killed = Kindling.start(directory, environment, "bench", "sync")) {
             Patience.until("it has created a peer", () -> files().size() > 3);
             killed.kill();
         }
         Path left = files().get(0);
 
-        try (Kindling next = Kindling.start(folder, environment, "bench", "sync")) {
+        try (Kindling next = Kindling.start(directory, environment, "bench", "sync")) {
             Patience.until("the old directory is deleted", () -> !Files.exists(left));
             next.interrupt();
         }

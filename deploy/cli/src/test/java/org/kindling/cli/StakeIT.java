@@ -19,7 +19,7 @@ final class StakeIT {
     private static final long LEAST = 10_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Kindling peer;
 
@@ -27,7 +27,7 @@ final class StakeIT {
     void startPeerAndFundWallet() throws Exception {
         ask("network", "create", "village", "--out", "v", "--slot", "500ms", "--unstake-delay", "3s", "--json");
         peer = Kindling.start(
-                folder, "peer", "--network", "v", "--data", "me", "--validator", "v/validator-1.wallet", "--json");
+                directory, "peer", "--network", "v", "--data", "me", "--validator", "v/validator-1.wallet", "--json");
         peer.ready();
         String alice = ask("wallet", "new", "alice", "--json").path("address").asText();
         ask("wallet", "send", "v/founder.wallet", "--to", alice + "=" + 3 * LEAST, "--data", "me", "--json");
@@ -52,11 +52,11 @@ final class StakeIT {
         assertRefused("has no unstaked units", "withdraw", "alice");
 
         Kindling.Said unstaked =
-                Kindling.run(folder, "wallet", "unstake", "alice", "all", "--data", "me", "--wait", "available:1");
+                Kindling.run(directory, "wallet", "unstake", "alice", "all", "--data", "me", "--wait", "available:1");
         assertThat(unstaked.err()).contains("ends about 3 s after", "kindling wallet withdraw alice", ", in block ");
         Patience.until(
                 "the units are free",
-                () -> Kindling.run(folder, "wallet", "withdraw", "alice", "--data", "me")
+                () -> Kindling.run(directory, "wallet", "withdraw", "alice", "--data", "me")
                                 .exitCode()
                         == 0);
 
@@ -72,7 +72,7 @@ final class StakeIT {
         String validator = staked.path("validator").asText();
         Patience.until(
                 "it counts",
-                () -> Kindling.api(folder.resolve("me"))
+                () -> Kindling.api(directory.resolve("me"))
                         .read("/v1/finality")
                         .path("validators")
                         .findValuesAsText("stake")
@@ -84,12 +84,12 @@ final class StakeIT {
 
     @Test
     void txWithABlockIdSuggestsTheBlockCommand() throws Exception {
-        String block = Kindling.api(folder.resolve("me"))
+        String block = Kindling.api(directory.resolve("me"))
                 .read("/v1/blocks/1")
                 .path("id")
                 .asText();
 
-        Kindling.Said said = Kindling.run(folder, "tx", block, "--data", "me");
+        Kindling.Said said = Kindling.run(directory, "tx", block, "--data", "me");
 
         assertThat(said.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(said.err()).contains("kindling block " + block);
@@ -102,7 +102,7 @@ final class StakeIT {
         line[order.length + 1] = "--data";
         line[order.length + 2] = "me";
 
-        Kindling.Said said = Kindling.run(folder, line);
+        Kindling.Said said = Kindling.run(directory, line);
 
         assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(said.err()).contains(words);
@@ -115,6 +115,6 @@ final class StakeIT {
     }
 
     private JsonNode ask(String... line) throws Exception {
-        return Kindling.ask(folder, line);
+        return Kindling.ask(directory, line);
     }
 }

@@ -49,9 +49,9 @@ final class StatusPageIT {
     private BrowserPage browserPage;
 
     @BeforeAll
-    void startThreeMiners(@TempDir Path folder) throws Exception {
+    void startThreeMiners(@TempDir Path directory) throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        cluster = new MinerCluster(folder);
+        cluster = new MinerCluster(directory);
         cluster.beginTracker();
         for (String name : List.of("a", "b", "c")) {
             cluster.peer(name);

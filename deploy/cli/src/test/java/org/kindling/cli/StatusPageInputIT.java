@@ -49,9 +49,9 @@ final class StatusPageInputIT {
     private BrowserPage browserPage;
 
     @BeforeAll
-    void startTwoMiners(@TempDir Path folder) throws Exception {
+    void startTwoMiners(@TempDir Path directory) throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        cluster = new MinerCluster(folder);
+        cluster = new MinerCluster(directory);
         cluster.beginTracker();
         cluster.peer("a");
         cluster.peer("b");

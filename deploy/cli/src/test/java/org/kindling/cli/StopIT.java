@@ -17,30 +17,32 @@ import org.kindling.cli.support.ExitCode;
 @Tag("processes")
 final class StopIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void peerStartsAgainWithoutOptions() throws Exception {
-        Path data = folder.resolve("kindling/peer");
+        Path data = directory.resolve("kindling/peer");
         createNetwork();
         JsonNode first;
         try (Kindling peer = Kindling.start(
-                folder, "peer", "--network", "v", "--validator", "v/validator-1.wallet", "--remember", "--json")) {
+                directory, "peer", "--network", "v", "--validator", "v/validator-1.wallet", "--remember", "--json")) {
             first = peer.ready();
 
-            assertThat(Kindling.ask(folder, "stop", "--json").path("wasRunning").asBoolean())
+            assertThat(Kindling.ask(directory, "stop", "--json")
+                            .path("wasRunning")
+                            .asBoolean())
                     .isTrue();
             assertThat(peer.end().exitCode()).isZero();
         }
         assertThat(stop(data).out()).contains("nothing is running");
         Files.createFile(data.resolve("stop.request"));
 
-        try (Kindling peer = Kindling.start(folder, "peer", "--json")) {
+        try (Kindling peer = Kindling.start(directory, "peer", "--json")) {
             JsonNode again = peer.ready();
 
             assertThat(again.path("validator").path("key"))
                     .isEqualTo(first.path("validator").path("key"));
-            assertThat(Kindling.ask(folder, "status", "--json").path("node")).isEqualTo(first.path("node"));
+            assertThat(Kindling.ask(directory, "status", "--json").path("node")).isEqualTo(first.path("node"));
         }
     }
 
@@ -48,40 +50,41 @@ final class StopIT {
     @Test
     void processWithTheNumberInTheLockIsLeftAlone() throws Exception {
         createNetwork();
-        try (Kindling meant = Kindling.start(folder, "peer", "--network", "v", "--data", "a", "--json");
-                Kindling other = Kindling.start(folder, "peer", "--network", "v", "--data", "b", "--json")) {
+        try (Kindling meant = Kindling.start(directory, "peer", "--network", "v", "--data", "a", "--json");
+                Kindling other = Kindling.start(directory, "peer", "--network", "v", "--data", "b", "--json")) {
             meant.ready();
             other.ready();
-            Files.writeString(folder.resolve("a/lock"), Long.toString(other.pid()));
+            Files.writeString(directory.resolve("a/lock"), Long.toString(other.pid()));
 
-            CommandOutput output = stop(folder.resolve("a"));
+            CommandOutput output = stop(directory.resolve("a"));
 
             assertThat(output.exitCode()).as(output.err()).isZero();
             assertThat(meant.end().exitCode()).isZero();
-            assertThat(Kindling.api(folder.resolve("b")).find("/livez")).isPresent();
+            assertThat(Kindling.api(directory.resolve("b")).find("/livez")).isPresent();
         }
     }
 
     @Test
     void networkStopsOnlyAsAWhole() throws Exception {
-        try (Kindling up = Kindling.start(folder, "up", "--peers", "2", "--data", "net", "--json")) {
+        try (Kindling up = Kindling.start(directory, "up", "--peers", "2", "--data", "net", "--json")) {
             up.ready();
 
-            CommandOutput part = stop(folder.resolve("net/peer-2"));
+            CommandOutput part = stop(directory.resolve("net/peer-2"));
             assertThat(part.exitCode()).isEqualTo(ExitCode.REFUSED.code());
-            assertThat(part.err()).contains("kindling stop --data " + folder.resolve("net"));
+            assertThat(part.err()).contains("kindling stop --data " + directory.resolve("net"));
 
-            assertThat(stop(folder.resolve("net")).exitCode()).isZero();
+            assertThat(stop(directory.resolve("net")).exitCode()).isZero();
             assertThat(up.end().exitCode()).isZero();
         }
     }
 
     @Test
     void trackerStops() throws Exception {
-        try (Kindling tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--data", "t", "--json")) {
+        try (Kindling tracker =
+                Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--data", "t", "--json")) {
             tracker.ready();
 
-            assertThat(stop(folder.resolve("t")).exitCode()).isZero();
+            assertThat(stop(directory.resolve("t")).exitCode()).isZero();
             assertThat(tracker.end().exitCode()).isZero();
         }
     }
@@ -90,7 +93,12 @@ final class StopIT {
     void interruptedCommandEndsWithJson() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Kindling status = Kindling.start(
-                        folder, "status", "--ready", "--json", "--api", "http://127.0.0.1:" + silent.getLocalPort())) {
+                        directory,
+                        "status",
+                        "--ready",
+                        "--json",
+                        "--api",
+                        "http://127.0.0.1:" + silent.getLocalPort())) {
             silent.setSoTimeout(240_000);
             try (Socket asked = silent.accept()) {
                 Kindling.Said said = status.interrupt();
@@ -103,7 +111,7 @@ final class StopIT {
 
     @Test
     void misspeltDirectoryIsAnError() {
-        assertThat(stop(folder.resolve("none")).exitCode()).isEqualTo(ExitCode.USAGE.code());
+        assertThat(stop(directory.resolve("none")).exitCode()).isEqualTo(ExitCode.USAGE.code());
     }
 
     private void createNetwork() {
@@ -112,7 +120,7 @@ final class StopIT {
                                 "create",
                                 "v",
                                 "--out",
-                                folder.resolve("v").toString())
+                                directory.resolve("v").toString())
                         .exitCode())
                 .isZero();
     }

@@ -33,7 +33,7 @@ final class StrangersBenchIT {
     private static final Duration CONNECTED_MAX = Duration.ofSeconds(1);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Facilities facilities = Facilities.open();
     private int members;
@@ -41,9 +41,9 @@ final class StrangersBenchIT {
     @Test
     void membersConnectWithinASecondWhileStrangersTry() throws Exception {
         NativeTls.install();
-        Kindling.ask(folder, "network", "create", "club", "--profile", "private", "--out", "club", "--json");
+        Kindling.ask(directory, "network", "create", "club", "--profile", "private", "--out", "club", "--json");
         try (Kindling host = Kindling.start(
-                folder,
+                directory,
                 "peer",
                 "--network",
                 "club",
@@ -54,7 +54,7 @@ final class StrangersBenchIT {
                 "club/validator-1.wallet")) {
             String endpoint = host.ready().path("endpoint").asText();
             Capsule invitation = Capsule.parse(Kindling.ask(
-                            folder,
+                            directory,
                             "invite",
                             "create",
                             "--data",
@@ -73,7 +73,7 @@ final class StrangersBenchIT {
             Duration before = cpu(peer);
             Kindling strangers = Kindling.startOther(
                     List.of(),
-                    folder,
+                    directory,
                     StrangersProcess.class,
                     endpoint.substring(endpoint.lastIndexOf(':') + 1),
                     Integer.toString(ATTEMPTS_PER_SECOND),
@@ -98,7 +98,7 @@ final class StrangersBenchIT {
     private Times connect(Capsule invitation) throws Exception {
         Times times = new Times(new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < MEMBERS; i++) {
-            Path data = folder.resolve("member-" + ++members);
+            Path data = directory.resolve("member-" + ++members);
             times.first().add(connect(PeerOptions.in(data).invitedBy(invitation)));
             times.again().add(connect(PeerOptions.in(data)));
         }

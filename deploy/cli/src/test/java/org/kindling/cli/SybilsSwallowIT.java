@@ -26,11 +26,11 @@ final class SybilsSwallowIT {
     private static final double P99_TIMES_MAX = 2;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void paymentsArriveWithinTwiceTheUsualTime() throws Exception {
-        try (HonestPeersFixture network = new HonestPeersFixture(folder, HONEST, SYBILS)) {
+        try (HonestPeersFixture network = new HonestPeersFixture(directory, HONEST, SYBILS)) {
             network.start();
             network.awaitLinks(SETTLED);
             try (Propagation propagation = new Propagation(network)) {

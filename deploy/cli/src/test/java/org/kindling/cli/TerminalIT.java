@@ -16,12 +16,12 @@ final class TerminalIT {
             "LC_ALL=C SHELL=/bin/sh script -qec \"$(printf \"'%s' \" \"$@\")\" /dev/null < keys";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void pastedWordsAndATypedPassphraseGiveAWalletThatOnlyThisPassphraseOpens() throws Exception {
         CommandOutput created =
-                CommandOutput.by("wallet", "new", folder.resolve("a").toString(), "--words");
+                CommandOutput.by("wallet", "new", directory.resolve("a").toString(), "--words");
 
         Kindling.Said restored = typing(created.err() + "пароль\nпароль\n", "wallet", "restore", "b", "--encrypt");
 
@@ -31,14 +31,14 @@ final class TerminalIT {
     }
 
     private CommandOutput decrypt(String passphrase) throws Exception {
-        Path file = Files.writeString(folder.resolve("passphrase"), passphrase);
+        Path file = Files.writeString(directory.resolve("passphrase"), passphrase);
         return CommandOutput.by(
-                "wallet", "passphrase", folder.resolve("b").toString(), "--remove", "--passphrase-file=" + file);
+                "wallet", "passphrase", directory.resolve("b").toString(), "--remove", "--passphrase-file=" + file);
     }
 
     private Kindling.Said typing(String keys, String... arguments) throws Exception {
-        Files.writeString(folder.resolve("keys"), keys);
-        return Kindling.start(List.of("sh", "-c", ON_TERMINAL, "sh"), folder, arguments)
+        Files.writeString(directory.resolve("keys"), keys);
+        return Kindling.start(List.of("sh", "-c", ON_TERMINAL, "sh"), directory, arguments)
                 .end();
     }
 }

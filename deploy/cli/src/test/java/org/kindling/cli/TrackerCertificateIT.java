@@ -25,18 +25,18 @@ import org.kindling.tracker.PrivateAuthority.Period;
 @Tag("processes")
 final class TrackerCertificateIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aRenewedCertificateIsUsedWithoutARestart() throws Exception {
         PrivateAuthority authority = PrivateAuthority.create();
-        authority.issue(folder, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
-        try (Kindling tracker = Kindling.start(folder, options("fullchain.pem", "privkey.pem", "--json"))) {
+        authority.issue(directory, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
+        try (Kindling tracker = Kindling.start(directory, options("fullchain.pem", "privkey.pem", "--json"))) {
             URI url = URI.create(tracker.ready().path("tracker").asText());
             SSLContext client = authority.trusting();
             Instant first = end(client, url);
 
-            authority.issue(folder, Period.lasting(Duration.ofDays(90)), "localhost", "127.0.0.1");
+            authority.issue(directory, Period.lasting(Duration.ofDays(90)), "localhost", "127.0.0.1");
 
             Patience.until("the new certificate is used", () -> end(client, url).isAfter(first));
         }
@@ -45,8 +45,8 @@ final class TrackerCertificateIT {
     @Test
     void peersFindEachOtherThroughATrackerWhoseCertificateTheyTrust() throws Exception {
         PrivateAuthority authority = PrivateAuthority.create();
-        authority.issue(folder, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
-        try (OutputStream out = Files.newOutputStream(folder.resolve("trusted.p12"))) {
+        authority.issue(directory, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
+        try (OutputStream out = Files.newOutputStream(directory.resolve("trusted.p12"))) {
             authority.trustStore().store(out, "public".toCharArray());
         }
         CommandOutput.by(
@@ -54,9 +54,9 @@ final class TrackerCertificateIT {
                 "create",
                 "village",
                 "--out",
-                folder.resolve("village").toString());
+                directory.resolve("village").toString());
 
-        try (Kindling tracker = Kindling.start(folder, options("fullchain.pem", "privkey.pem", "--json"));
+        try (Kindling tracker = Kindling.start(directory, options("fullchain.pem", "privkey.pem", "--json"));
                 Kindling first = trustingPeer("first", tracker);
                 Kindling second = trustingPeer("second", tracker)) {
             first.ready();
@@ -64,7 +64,7 @@ final class TrackerCertificateIT {
 
             Patience.until(
                     "the peers have a link",
-                    () -> Kindling.api(folder.resolve("first"))
+                    () -> Kindling.api(directory.resolve("first"))
                                     .read("/v1/status")
                                     .path("links")
                                     .asInt()
@@ -77,12 +77,12 @@ final class TrackerCertificateIT {
                 "JDK_JAVA_OPTIONS", "-Djavax.net.ssl.trustStore=trusted.p12 -Djavax.net.ssl.trustStorePassword=public");
         String url = tracker.ready().path("tracker").asText();
         return Kindling.start(
-                folder, trust, "peer", "--network", "village", "--data", data, "--tracker", url, "--json");
+                directory, trust, "peer", "--network", "village", "--data", data, "--tracker", url, "--json");
     }
 
     @Test
     void aMissingFileIsNamed() throws Exception {
-        Kindling.Said output = Kindling.run(folder, options("missing.pem", "privkey.pem"));
+        Kindling.Said output = Kindling.run(directory, options("missing.pem", "privkey.pem"));
 
         assertThat(output.exitCode()).isEqualTo(1);
         assertThat(output.err()).contains("missing.pem' does not exist");
@@ -94,9 +94,9 @@ final class TrackerCertificateIT {
             "--listen",
             "127.0.0.1:0",
             "--tls-certificate",
-            folder.resolve(certificate).toString(),
+            directory.resolve(certificate).toString(),
             "--tls-key",
-            folder.resolve(key).toString()
+            directory.resolve(key).toString()
         };
         String[] all = Arrays.copyOf(line, line.length + more.length);
         System.arraycopy(more, 0, all, line.length, more.length);

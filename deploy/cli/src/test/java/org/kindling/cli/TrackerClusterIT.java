@@ -35,7 +35,7 @@ final class TrackerClusterIT {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
 
@@ -136,14 +136,14 @@ final class TrackerClusterIT {
     }
 
     private void secret(String content, String permissions) throws IOException {
-        Path file = Files.writeString(folder.resolve("secret"), content, US_ASCII);
+        Path file = Files.writeString(directory.resolve("secret"), content, US_ASCII);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 
     @Test
     void trackerWithoutClusterLoadsNoHazelcastClass() throws Exception {
-        Path singleClasses = folder.resolve("alone.txt");
-        Path clusterClasses = folder.resolve("cluster.txt");
+        Path singleClasses = directory.resolve("alone.txt");
+        Path clusterClasses = directory.resolve("cluster.txt");
 
         Kindling single = tracker(logging(singleClasses));
         announce(single.ready().path("tracker").asText(), 7001, "started");
@@ -165,7 +165,7 @@ final class TrackerClusterIT {
     private Kindling tracker(Map<String, String> environment, String... more) throws IOException {
         List<String> line = new ArrayList<>(List.of("tracker", "--listen", "127.0.0.1:0", "--json"));
         line.addAll(List.of(more));
-        Kindling tracker = Kindling.start(folder, environment, line.toArray(String[]::new));
+        Kindling tracker = Kindling.start(directory, environment, line.toArray(String[]::new));
         running.add(tracker);
         return tracker;
     }

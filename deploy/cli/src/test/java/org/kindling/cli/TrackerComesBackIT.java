@@ -24,7 +24,7 @@ final class TrackerComesBackIT {
     private static final long PATIENCE_MILLIS = AnnouncingPeers.INTERVAL_MILLIS * 12 / 10;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void restartedTrackerKnowsNearlyAllPeersAfterOneInterval() throws Exception {
@@ -55,7 +55,7 @@ final class TrackerComesBackIT {
     }
 
     private Kindling start(int port) throws IOException {
-        return Kindling.start(folder, "tracker", "--listen", "127.0.0.1:" + port, "--json");
+        return Kindling.start(directory, "tracker", "--listen", "127.0.0.1:" + port, "--json");
     }
 
     private static int peers(String url) throws IOException {

@@ -32,7 +32,7 @@ final class TrackerFuzzIT {
     private static final int INPUTS_WITH_ONE_ID = 1_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void tenThousandDamagedRequestsCauseNoServerError() throws Exception {
@@ -47,7 +47,7 @@ final class TrackerFuzzIT {
 
     private void assertWithstands(int inputs) throws Exception {
         try (Kindling tracker =
-                Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--only", NETWORK.hex(), "--json")) {
+                Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--only", NETWORK.hex(), "--json")) {
             JsonNode ready = tracker.ready();
             URI url = URI.create(ready.path("tracker").asText());
             int udpPort = URI.create(ready.path("udp").asText()).getPort();

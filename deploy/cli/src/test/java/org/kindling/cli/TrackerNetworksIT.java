@@ -34,7 +34,7 @@ import org.kindling.api.tracker.ServedNetworksAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.tracker.TrackerAdministration;
-import org.kindling.files.FolderLock;
+import org.kindling.files.DirectoryLock;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.protocol.bittorrent.InfoHash;
@@ -52,13 +52,13 @@ final class TrackerNetworksIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     @Test
     void servedNetworksCanBeChangedAndSurviveAKill() throws Exception {
         NetworkSpec village = village();
-        String data = folder.resolve("t").toString();
-        String spec = folder.resolve("village").toString();
+        String data = directoryPath.resolve("t").toString();
+        String spec = directoryPath.resolve("village").toString();
         try (Kindling tracker = start("--data", data, "--only", spec)) {
             String url = tracker.ready().path("tracker").asText();
             assertThat(announce(url, village.id())).contains("8:interval");
@@ -98,7 +98,7 @@ final class TrackerNetworksIT {
                     .contains(OTHER.hex());
         }
         for (String name : List.of("networks", "admin.token", "admin.url", "tracker.key")) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("t/" + name))))
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directoryPath.resolve("t/" + name))))
                     .as(name)
                     .isEqualTo("rw-------");
         }
@@ -107,13 +107,13 @@ final class TrackerNetworksIT {
     @Test
     void whitelistIsReadAgainAtSighup() throws Exception {
         assumeFalse(isHangupIgnored(), "programs started by nohup cannot handle SIGHUP");
-        String data = folder.resolve("t").toString();
+        String data = directoryPath.resolve("t").toString();
         try (Kindling tracker = start("--data", data, "--only", OTHER.hex())) {
             String url = tracker.ready().path("tracker").asText();
             NetworkId torrent = new NetworkId(Hash.ZERO);
             assertThat(announce(url, torrent)).contains("failure reason");
 
-            Files.writeString(folder.resolve("t/networks"), "whitelist\n" + InfoHash.of(torrent) + "\n");
+            Files.writeString(directoryPath.resolve("t/networks"), "whitelist\n" + InfoHash.of(torrent) + "\n");
             new ProcessBuilder("kill", "-HUP", "" + tracker.pid()).start().waitFor();
 
             Patience.until(
@@ -127,7 +127,8 @@ final class TrackerNetworksIT {
         assumeFalse(isHangupIgnored(), "programs started by nohup cannot handle SIGHUP");
         NetworkId blocked = new NetworkId(Hash.ZERO);
         Path list = Files.writeString(
-                folder.resolve("blocked.txt"), InfoHash.of(OTHER).toString().toUpperCase(Locale.ROOT) + "\r\n");
+                directoryPath.resolve("blocked.txt"),
+                InfoHash.of(OTHER).toString().toUpperCase(Locale.ROOT) + "\r\n");
         try (Kindling tracker = start("--blocklist", list.toString())) {
             String url = tracker.ready().path("tracker").asText();
             assertThat(announce(url, OTHER)).contains("failure reason");
@@ -159,7 +160,7 @@ final class TrackerNetworksIT {
             JsonNode ready = tracker.ready();
             String at = ready.path("admin").asText().substring("http://".length());
             String token = ready.path("adminToken").asText();
-            Path wrong = Files.writeString(folder.resolve("wrong"), "nonsense");
+            Path wrong = Files.writeString(directoryPath.resolve("wrong"), "nonsense");
 
             assertThat(listed("tracker", "networks", "--admin", at, "--token-file", token, "--json")
                             .path("mode"))
@@ -173,17 +174,17 @@ final class TrackerNetworksIT {
 
     @Test
     void servedNetworksAreStoredOnlyIfTheTrackerStarts() throws Exception {
-        String data = folder.resolve("t").toString();
+        String data = directoryPath.resolve("t").toString();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
-            Path storedNetworks = folder.resolve("t/networks");
+            Path storedNetworks = directoryPath.resolve("t/networks");
 
             List<Kindling.Said> refused = List.of(
                     start("--data", data, "--only", OTHER.hex(), "--cluster-secret", "s")
                             .end(),
                     start("--data", data, "--only", OTHER.hex(), "--admin", address)
                             .end(),
-                    Kindling.run(folder, "tracker", "--listen", address, "--data", data, "--only", OTHER.hex()));
+                    Kindling.run(directoryPath, "tracker", "--listen", address, "--data", data, "--only", OTHER.hex()));
 
             assertThat(refused).allSatisfy(said -> assertThat(said.exitCode()).isNotZero());
             assertThat(refused.get(2).err()).contains("--listen");
@@ -197,7 +198,7 @@ final class TrackerNetworksIT {
 
     @Test
     void dataDirectoryIsLockedByOneTracker() throws Exception {
-        String data = folder.resolve("t").toString();
+        String data = directoryPath.resolve("t").toString();
         try (Kindling tracker = start("--data", data)) {
             tracker.ready();
 
@@ -215,13 +216,14 @@ final class TrackerNetworksIT {
     /** The tracker was killed, and another program listens on its port. */
     @Test
     void tokenIsSentOnlyToTheTrackerThatHoldsTheLock() throws Exception {
-        String data = folder.resolve("t").toString();
+        String data = directoryPath.resolve("t").toString();
         try (Kindling tracker =
                 start("--data", data, "--admin", FreePort.place().toString())) {
             tracker.ready();
             tracker.kill();
         }
-        URI left = URI.create(Files.readString(folder.resolve("t/admin.url")).strip());
+        URI left = URI.create(
+                Files.readString(directoryPath.resolve("t/admin.url")).strip());
         try (ServerSocket otherProgram = new ServerSocket(left.getPort(), 1, InetAddress.getLoopbackAddress())) {
             otherProgram.setSoTimeout(1);
 
@@ -243,7 +245,7 @@ final class TrackerNetworksIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void tokenIsSentToATrackerThatTakesTheLockMeanwhile() throws Exception {
-        Path directory = Files.createDirectory(folder.resolve("t"));
+        Path directory = Files.createDirectory(directoryPath.resolve("t"));
         Path pipe = directory.resolve(TrackerAdministration.TOKEN_FILE);
         Path url = directory.resolve(TrackerAdministration.URL_FILE);
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
@@ -253,10 +255,10 @@ final class TrackerNetworksIT {
                         Map.of("/v1/networks", SampleJson.text("{'mode':'open'}", ServedNetworksAnswer.class)))) {
             otherProgram.setSoTimeout(1);
             Files.writeString(url, "http://127.0.0.1:" + otherProgram.getLocalPort());
-            try (Kindling command = Kindling.start(folder, "tracker", "networks", "--data", "t", "--json");
+            try (Kindling command = Kindling.start(directoryPath, "tracker", "networks", "--data", "t", "--json");
                     OutputStream token = assertTimeoutPreemptively(PATIENCE, () -> Files.newOutputStream(pipe, WRITE));
-                    FolderLock taken =
-                            FolderLock.take(directory, "tracker", () -> Files.writeString(url, next.url()))) {
+                    DirectoryLock taken =
+                            DirectoryLock.take(directory, "tracker", () -> Files.writeString(url, next.url()))) {
                 token.write("secret".getBytes(US_ASCII));
                 token.close();
 
@@ -271,15 +273,15 @@ final class TrackerNetworksIT {
 
     @Test
     void invalidRequestsAreExplained() throws Exception {
-        Path wrong = Files.writeString(folder.resolve("wrong"), "nonsense");
-        Path damaged = Files.createDirectory(folder.resolve("damaged"));
+        Path wrong = Files.writeString(directoryPath.resolve("wrong"), "nonsense");
+        Path damaged = Files.createDirectory(directoryPath.resolve("damaged"));
         Files.writeString(damaged.resolve("networks"), "whitelist\nabc\n");
 
         refused(ExitCode.USAGE, "no tracker given", "tracker", "networks");
         refused(ExitCode.USAGE, "neither a network id", "tracker", "networks", "add", "abc", "--data", "t");
         refused(ExitCode.USAGE, "neither a network id", "tracker", "--only", "abc");
         refused(ExitCode.USAGE, "not HOST:PORT", "tracker", "networks", "--admin", "here", "--token-file", "" + wrong);
-        refused(ExitCode.NOT_READY, "running tracker", "tracker", "networks", "--data", folder.toString());
+        refused(ExitCode.NOT_READY, "running tracker", "tracker", "networks", "--data", directoryPath.toString());
         refused(
                 ExitCode.NOT_READY,
                 "no tracker answers",
@@ -296,13 +298,13 @@ final class TrackerNetworksIT {
         String[] line = new String[more.length + 4];
         System.arraycopy(new String[] {"tracker", "--listen", "127.0.0.1:0", "--json"}, 0, line, 0, 4);
         System.arraycopy(more, 0, line, 4, more.length);
-        return Kindling.start(folder, line);
+        return Kindling.start(directoryPath, line);
     }
 
     private NetworkSpec village() {
         NetworkSpec village = MinedNetwork.spec(new MinedNetwork.Plan(
                 "village", "kd", 1_800_000_000_000L, 10_000, 3_600_000, 100, 50, DevKeys.allocations("v", 1, 1)));
-        NetworkFiles.write(folder.resolve("village"), village);
+        NetworkFiles.write(directoryPath.resolve("village"), village);
         return village;
     }
 

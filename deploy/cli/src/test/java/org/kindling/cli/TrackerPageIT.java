@@ -44,9 +44,9 @@ final class TrackerPageIT {
     private Kindling tracker;
 
     @BeforeAll
-    void startTrackerAndAnnounce(@TempDir Path folder) throws Exception {
+    void startTrackerAndAnnounce(@TempDir Path directory) throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        cluster = new MinerCluster(folder);
+        cluster = new MinerCluster(directory);
         tracker = cluster.beginTracker();
         cluster.peer("a");
         browserPage = new BrowserPage();
@@ -125,8 +125,8 @@ final class TrackerPageIT {
     }
 
     @Test
-    void pageReportsAStoppedTracker(@TempDir Path folder) throws Exception {
-        Kindling stopped = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--json");
+    void pageReportsAStoppedTracker(@TempDir Path directory) throws Exception {
+        Kindling stopped = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
         String url = stopped.ready().path("tracker").asText();
         Page page = browserPage.open(url);
         assertThat(page.getByRole(AriaRole.STATUS)).hasText("✓ Open");

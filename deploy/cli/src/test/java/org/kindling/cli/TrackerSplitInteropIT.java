@@ -45,7 +45,7 @@ final class TrackerSplitInteropIT {
     private static final String CALL = "exec 3<>/dev/tcp/\"$0\"/\"$1\" && cat \"$2\" >&3 && cat <&3";
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     private final List<Kindling> running = new ArrayList<>();
 
@@ -63,7 +63,7 @@ final class TrackerSplitInteropIT {
     /** The trackers agree after at most two announce intervals. */
     @Test
     void partitionedClusterKeepsAnsweringAndMergesItsDirectories() throws Exception {
-        Path secret = Files.writeString(folder.resolve("secret"), "only these three know\n", US_ASCII);
+        Path secret = Files.writeString(directoryPath.resolve("secret"), "only these three know\n", US_ASCII);
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
         try (NetworkNamespaces namespaces = NetworkNamespaces.lan(MACHINES)) {
             try {
@@ -105,7 +105,7 @@ final class TrackerSplitInteropIT {
         String all = namespaces.address(0) + "," + namespaces.address(1) + "," + namespaces.address(2);
         Kindling tracker = Kindling.start(
                 namespaces.on(machine),
-                folder,
+                directoryPath,
                 "tracker",
                 "--listen",
                 namespaces.address(machine) + ":" + PORT,
@@ -160,7 +160,7 @@ final class TrackerSplitInteropIT {
         byte[] body = AnnounceJson.encode(announce);
         String head = "POST /v1/announce HTTP/1.1\r\nHost: tracker\r\nContent-Type: application/json\r\n"
                 + "Connection: close\r\nContent-Length: " + body.length + "\r\n\r\n";
-        Path request = Files.createTempFile(folder, "request-", ".txt");
+        Path request = Files.createTempFile(directoryPath, "request-", ".txt");
         Files.writeString(request, head + new String(body, UTF_8), UTF_8);
         List<String> command = new ArrayList<>(namespaces.on(machine));
         command.addAll(

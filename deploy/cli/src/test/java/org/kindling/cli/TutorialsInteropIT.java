@@ -23,7 +23,7 @@ final class TutorialsInteropIT {
     private static final Pattern INVITATION = Pattern.compile("kindling:[A-Za-z0-9_-]+");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
     private String invitation = "";
@@ -67,7 +67,7 @@ final class TutorialsInteropIT {
     }
 
     private Path home(int machine) {
-        return folder.resolve("machine-" + machine);
+        return directory.resolve("machine-" + machine);
     }
 
     private String ask(NetworkNamespaces machines, int machine, String... words) throws Exception {

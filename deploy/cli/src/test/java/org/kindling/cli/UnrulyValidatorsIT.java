@@ -29,13 +29,13 @@ final class UnrulyValidatorsIT {
     private static final Pattern PENALISED = Pattern.compile("penalised-peer node=(\\w+)");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void doubleVoterLosesItsStakeAndFaultyValidatorsDoNotStopTheNetwork() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(7);
                 ValidatorCluster cluster =
-                        ValidatorCluster.on(namespaces, 7, folder, "--slot", SLOT.toMillis() + "ms")) {
+                        ValidatorCluster.on(namespaces, 7, directory, "--slot", SLOT.toMillis() + "ms")) {
             cluster.makesNewBlocksFinal(1);
             Kindling doubleVoter = cluster.turnFalse(6, Vice.TWO_VOTES);
             Kindling inventor = cluster.turnFalse(7, Vice.INVENTED_STATES);
@@ -70,7 +70,7 @@ final class UnrulyValidatorsIT {
     @Tag("interop")
     void validatorWithAWrongClockStopsVotingUntilTheClockIsRight() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(6);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 6, folder, "--slot", "1s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 6, directory, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(6);
             cluster.kill(6);
 
@@ -93,7 +93,7 @@ final class UnrulyValidatorsIT {
     void clockDifferencesOfHalfASlotLoseNoBlock() throws Exception {
         List<Double> slotsAhead = List.of(-0.5, -0.3, -0.1, 0.1, 0.3, 0.5);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(6);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 6, folder, "--slot", "1s")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 6, directory, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(6);
             for (int number = 1; number <= 6; number++) {
                 cluster.kill(number);
@@ -125,7 +125,7 @@ final class UnrulyValidatorsIT {
     @Test
     void backdatedChainRevertsNoFinalBlock() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(5);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 5, folder, "--slot", "500ms")) {
+                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 5, directory, "--slot", "500ms")) {
             cluster.makesNewBlocksFinal(1);
             for (int number = 2; number <= 5; number++) {
                 cluster.kill(number);

@@ -17,12 +17,12 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 final class UpIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void networkResumesItsChainAfterCtrlC() throws Exception {
         String block;
-        try (Kindling up = Kindling.start(folder, "up", "--peers", "2", "--data", "net", "--json")) {
+        try (Kindling up = Kindling.start(directory, "up", "--peers", "2", "--data", "net", "--json")) {
             assertThat(up.ready().path("peers")).hasSize(2);
             awaitHeight("peer-1", 1);
             awaitHeight("peer-2", 1);
@@ -41,7 +41,7 @@ final class UpIT {
             assertThat(said.err()).doesNotContain("Exception");
             said.json();
         }
-        try (Kindling up = Kindling.start(folder, "up", "--peers", "2", "--data", "net", "--no-tracker", "--json")) {
+        try (Kindling up = Kindling.start(directory, "up", "--peers", "2", "--data", "net", "--no-tracker", "--json")) {
             JsonNode again = up.ready();
 
             assertThat(again.has("tracker")).isFalse();
@@ -54,20 +54,20 @@ final class UpIT {
 
     @Test
     void startCanBeInterrupted() throws Exception {
-        try (Kindling up = Kindling.start(folder, "up", "--peers", "100", "--data", "net", "--json")) {
-            Patience.until("the first peer is begun", () -> Files.exists(folder.resolve("net/peer-1/api.url")));
+        try (Kindling up = Kindling.start(directory, "up", "--peers", "100", "--data", "net", "--json")) {
+            Patience.until("the first peer is begun", () -> Files.exists(directory.resolve("net/peer-1/api.url")));
 
             Kindling.Said said = up.interrupt();
 
             assertThat(said.exitCode()).isZero();
             assertThat(said.out()).isEmpty();
-            assertThat(folder.resolve("net/peer-100")).doesNotExist();
+            assertThat(directory.resolve("net/peer-100")).doesNotExist();
         }
     }
 
     @Test
     void peerProcessesAreReportedWhenTheyEndAndStoppedByCtrlC() throws Exception {
-        try (Kindling up = Kindling.start(folder, "up", "--peers", "2", "--data", "net", "--processes", "--json")) {
+        try (Kindling up = Kindling.start(directory, "up", "--peers", "2", "--data", "net", "--processes", "--json")) {
             List<ProcessHandle> peers = up.ready().path("peers").findValues("pid").stream()
                     .map(pid -> ProcessHandle.of(pid.asLong()).orElseThrow())
                     .toList();
@@ -99,6 +99,6 @@ final class UpIT {
     }
 
     private JsonNode read(String peer, String path) throws IOException {
-        return Kindling.api(folder.resolve("net").resolve(peer)).read(path);
+        return Kindling.api(directory.resolve("net").resolve(peer)).read(path);
     }
 }

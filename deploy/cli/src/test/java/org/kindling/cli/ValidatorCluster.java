@@ -32,7 +32,7 @@ final class ValidatorCluster implements AutoCloseable {
     private static final Path FAKETIME = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1");
     private static final Place HERE = new Place(List.of(), "", "");
 
-    private final Path folder;
+    private final Path directoryPath;
     private final IntFunction<Place> places;
     private final Kindling tracker;
     private final String trackerUrl;
@@ -52,8 +52,8 @@ final class ValidatorCluster implements AutoCloseable {
         }
     }
 
-    private ValidatorCluster(Path folder, IntFunction<Place> places, Kindling tracker) throws Exception {
-        this.folder = folder;
+    private ValidatorCluster(Path directoryPath, IntFunction<Place> places, Kindling tracker) throws Exception {
+        this.directoryPath = directoryPath;
         this.places = places;
         this.tracker = tracker;
         this.trackerUrl = tracker.ready().path("tracker").asText();
@@ -64,30 +64,30 @@ final class ValidatorCluster implements AutoCloseable {
      *
      * @param more options of the network
      */
-    static ValidatorCluster of(int validators, Path folder, String... more) throws Exception {
-        found(validators, folder, more);
-        Kindling tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--json");
-        return new ValidatorCluster(folder, number -> HERE, tracker).begun(validators);
+    static ValidatorCluster of(int validators, Path directoryPath, String... more) throws Exception {
+        found(validators, directoryPath, more);
+        Kindling tracker = Kindling.start(directoryPath, "tracker", "--listen", "127.0.0.1:0", "--json");
+        return new ValidatorCluster(directoryPath, number -> HERE, tracker).begun(validators);
     }
 
     /**
      * The same with each peer in its own network namespace and the tracker in the first; higher numbers share the last
      * namespace.
      */
-    static ValidatorCluster on(NetworkNamespaces namespaces, int validators, Path folder, String... more)
+    static ValidatorCluster on(NetworkNamespaces namespaces, int validators, Path directoryPath, String... more)
             throws Exception {
-        found(validators, folder, more);
+        found(validators, directoryPath, more);
         Kindling tracker = Kindling.start(
-                namespaces.on(0), folder, "tracker", "--listen", namespaces.address(0) + ":7070", "--json");
+                namespaces.on(0), directoryPath, "tracker", "--listen", namespaces.address(0) + ":7070", "--json");
         IntFunction<Place> places = number -> {
             int machine = Math.min(number, namespaces.count()) - 1;
             return new Place(
                     namespaces.on(machine), namespaces.address(machine) + ":7000", namespaces.desk(machine) + ":7001");
         };
-        return new ValidatorCluster(folder, places, tracker).begun(validators);
+        return new ValidatorCluster(directoryPath, places, tracker).begun(validators);
     }
 
-    private static void found(int validators, Path folder, String... more) throws Exception {
+    private static void found(int validators, Path directoryPath, String... more) throws Exception {
         List<String> line = new ArrayList<>(List.of(
                 "network",
                 "create",
@@ -98,7 +98,7 @@ final class ValidatorCluster implements AutoCloseable {
                 Integer.toString(validators),
                 "--json"));
         line.addAll(List.of(more));
-        Kindling.ask(folder, line.toArray(String[]::new));
+        Kindling.ask(directoryPath, line.toArray(String[]::new));
     }
 
     private ValidatorCluster begun(int validators) throws Exception {
@@ -121,7 +121,7 @@ final class ValidatorCluster implements AutoCloseable {
                 .toList();
         Kindling liar = Kindling.startOther(
                 places.apply(number).through(),
-                folder,
+                directoryPath,
                 FalseVoter.class,
                 "village",
                 "village/validator-" + number + ".wallet",
@@ -136,8 +136,8 @@ final class ValidatorCluster implements AutoCloseable {
     /** Copies a validator's key to another one. */
     void copyKey(int from, int to) throws IOException {
         Files.copy(
-                folder.resolve("village/validator-" + from + ".wallet"),
-                folder.resolve("village/validator-" + to + ".wallet"),
+                directoryPath.resolve("village/validator-" + from + ".wallet"),
+                directoryPath.resolve("village/validator-" + to + ".wallet"),
                 StandardCopyOption.COPY_ATTRIBUTES);
     }
 
@@ -169,7 +169,7 @@ final class ValidatorCluster implements AutoCloseable {
         List<String> line = new ArrayList<>(List.of("peer", "--data", home(number), "--json"));
         line.addAll(places.apply(number).options());
         line.addAll(List.of(more));
-        running.put(number, Kindling.start(through, folder, line.toArray(String[]::new)));
+        running.put(number, Kindling.start(through, directoryPath, line.toArray(String[]::new)));
     }
 
     /** Restarts a killed validator with its own disk, its key and these options. */
@@ -201,7 +201,7 @@ final class ValidatorCluster implements AutoCloseable {
 
     private void shell(String line) throws Exception {
         Process process = new ProcessBuilder("bash", "-c", line)
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .inheritIO()
                 .start();
         assertThat(process.waitFor()).as(line).isZero();
@@ -240,9 +240,9 @@ final class ValidatorCluster implements AutoCloseable {
         try (Backdating coalition = new Backdating(since)) {
             for (int number : killed) {
                 coalition.join(
-                        folder.resolve(home(number)),
+                        directoryPath.resolve(home(number)),
                         Endpoint.parse(places.apply(number).door()),
-                        WalletFile.read(folder.resolve("village/validator-" + number + ".wallet")));
+                        WalletFile.read(directoryPath.resolve("village/validator-" + number + ".wallet")));
             }
             coalition.catchUp();
         }
@@ -298,7 +298,7 @@ final class ValidatorCluster implements AutoCloseable {
     /** Bytes in the data directory of a killed peer. */
     long sizeOf(int number) throws IOException {
         long bytes = 0;
-        try (Stream<Path> files = Files.walk(folder.resolve(home(number)))) {
+        try (Stream<Path> files = Files.walk(directoryPath.resolve(home(number)))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 bytes += Files.size(file);
             }
@@ -307,7 +307,7 @@ final class ValidatorCluster implements AutoCloseable {
     }
 
     private Path wallet(int number) {
-        return folder.resolve("village/validator-" + number + ".wallet");
+        return directoryPath.resolve("village/validator-" + number + ".wallet");
     }
 
     /** The process of a running peer. */
@@ -329,7 +329,7 @@ final class ValidatorCluster implements AutoCloseable {
     }
 
     ApiClient api(int number) throws IOException {
-        return Kindling.api(folder.resolve(home(number)));
+        return Kindling.api(directoryPath.resolve(home(number)));
     }
 
     JsonNode finality(int number) throws IOException {

@@ -18,11 +18,11 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 final class ValidatorsIT {
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     @Test
     void killedValidatorResumesWithoutDoubleVotes() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(4, folder, "--slot", "1s")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(4, directoryPath, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(1);
             cluster.killTracker();
 
@@ -39,12 +39,12 @@ final class ValidatorsIT {
 
     @Test
     void validatorWithoutStakeLearnsWhenItMayStop() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(2, folder, "--slot", "500ms")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(2, directoryPath, "--slot", "500ms")) {
             cluster.makesNewBlocksFinal(1);
             String directory = ValidatorCluster.home(1);
 
             Kindling.Said said = Kindling.run(
-                    folder,
+                    directoryPath,
                     "wallet",
                     "unstake",
                     "village/validator-1.wallet",
@@ -53,7 +53,7 @@ final class ValidatorsIT {
                     directory,
                     "--wait",
                     "final");
-            Kindling.Said status = Kindling.run(folder, "status", "--data", directory);
+            Kindling.Said status = Kindling.run(directoryPath, "status", "--data", directory);
             cluster.kill(1);
 
             assertThat(said.exitCode()).as(said.err()).isZero();
@@ -66,7 +66,7 @@ final class ValidatorsIT {
     /** Long slots, because a copy that has no link within two slots cannot detect the original. */
     @Test
     void copyOfAKeyVotesOnlyAfterTakeOver() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(1, folder, "--slot", "3s")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(1, directoryPath, "--slot", "3s")) {
             cluster.makesNewBlocksFinal(1);
             cluster.copyKey(1, 2);
 
@@ -83,9 +83,9 @@ final class ValidatorsIT {
 
     @Test
     void operatorsRecoverANetworkThatLostMostValidators() throws Exception {
-        String lost = folder.resolve("lost.json").toString();
+        String lost = directoryPath.resolve("lost.json").toString();
         try (ValidatorCluster cluster =
-                ValidatorCluster.of(5, folder, "--slot", "500ms", "--when-stalled", "operators")) {
+                ValidatorCluster.of(5, directoryPath, "--slot", "500ms", "--when-stalled", "operators")) {
             cluster.makesNewBlocksFinal(1);
             assertThat(goOn(1, 1).err()).contains("the network is not stalled");
             for (int number = 3; number <= 5; number++) {
@@ -109,9 +109,10 @@ final class ValidatorsIT {
                 "network",
                 "go-on",
                 "--operator",
-                StakeNetwork.operatorFile(folder.resolve("village"), operator).toString(),
+                StakeNetwork.operatorFile(directoryPath.resolve("village"), operator)
+                        .toString(),
                 "--data",
-                folder.resolve(ValidatorCluster.home(validator)).toString()));
+                directoryPath.resolve(ValidatorCluster.home(validator)).toString()));
         line.addAll(List.of(more));
         return CommandOutput.by(line.toArray(String[]::new));
     }
@@ -120,7 +121,7 @@ final class ValidatorsIT {
     @Tag("long")
     void mostBlocksAreFinalWithinTwoSlots() throws Exception {
         double slotMillis = 2_000;
-        try (ValidatorCluster cluster = ValidatorCluster.of(4, folder, "--slot", "2s")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(4, directoryPath, "--slot", "2s")) {
             cluster.makesNewBlocksFinal(4);
             Map<Long, Long> acceptedNanos = new HashMap<>();
             List<Double> slots = new ArrayList<>();
@@ -150,7 +151,7 @@ final class ValidatorsIT {
     @Test
     @Tag("long")
     void blocksContinueWithoutFinalityWhileMostValidatorsAreAbsent() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(10, folder, "--slot", "1s")) {
+        try (ValidatorCluster cluster = ValidatorCluster.of(10, directoryPath, "--slot", "1s")) {
             cluster.makesNewBlocksFinal(1);
             cluster.killTracker();
 
@@ -175,7 +176,8 @@ final class ValidatorsIT {
     @Test
     @Tag("long")
     void remainingValidatorsFinaliseBlocksAfterALeak() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(5, folder, "--slot", "500ms", "--when-stalled", "leak")) {
+        try (ValidatorCluster cluster =
+                ValidatorCluster.of(5, directoryPath, "--slot", "500ms", "--when-stalled", "leak")) {
             cluster.makesNewBlocksFinal(1);
             for (int number = 2; number <= 5; number++) {
                 cluster.kill(number);

@@ -155,7 +155,7 @@ final class DocsTest {
     }
 
     private static boolean declares(SourceFile source, MatchResult name) {
-        return (source.folder() + "/").endsWith(name.group(1).replace('.', '/'))
+        return (source.directory() + "/").endsWith(name.group(1).replace('.', '/'))
                 && (name.group(3) == null || source.text().contains(name.group(3)));
     }
 

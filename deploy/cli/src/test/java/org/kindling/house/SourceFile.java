@@ -68,7 +68,7 @@ record SourceFile(String path, String text) {
         return text.lines().count();
     }
 
-    String folder() {
+    String directory() {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 

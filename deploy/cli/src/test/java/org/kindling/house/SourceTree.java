@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** All source files: modules, scripts and pages, without build output and test resources. */
 final class SourceTree {
 
-    private static final Set<String> SKIPPED_FOLDERS = Set.of("target", ".git", ".idea", ".vscode", "node_modules");
+    private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", ".git", ".idea", ".vscode", "node_modules");
     private static final Path TEST_RESOURCES = Path.of("src", "test", "resources");
     private static final Pattern SOURCE_FILE =
             Pattern.compile("[^.]+|.*\\.(java|xml|proto|md|properties|ya?ml|sh|service|html|css|js)");
@@ -36,10 +36,10 @@ final class SourceTree {
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
                 @Override
-                public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                     boolean skipped =
-                            SKIPPED_FOLDERS.contains(folder.getFileName().toString())
-                                    || folder.endsWith(TEST_RESOURCES);
+                            SKIPPED_DIRECTORIES.contains(directory.getFileName().toString())
+                                    || directory.endsWith(TEST_RESOURCES);
                     return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
 
@@ -65,10 +65,10 @@ final class SourceTree {
 
     /** The root of the tree: the nearest parent directory with the settings of the whole build. */
     static Path root() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.isDirectory(folder.resolve(".mvn"))) {
-            folder = folder.getParent();
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.isDirectory(directory.resolve(".mvn"))) {
+            directory = directory.getParent();
         }
-        return folder;
+        return directory;
     }
 }

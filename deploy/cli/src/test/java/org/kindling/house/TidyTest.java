@@ -87,14 +87,14 @@ final class TidyTest {
 
     @Test
     void everyPackageSaysWhatItIsAndIsNullMarked() {
-        Set<String> folders = main().map(SourceFile::folder).collect(Collectors.toSet());
+        Set<String> directories = main().map(SourceFile::directory).collect(Collectors.toSet());
         Set<String> marked = main().filter(file -> file.path().endsWith("/package-info.java"))
                 .filter(file -> file.text().contains("/**"))
                 .filter(file -> file.outline().annotations().contains("NullMarked"))
-                .map(SourceFile::folder)
+                .map(SourceFile::directory)
                 .collect(Collectors.toSet());
 
-        assertThat(folders).isEqualTo(marked);
+        assertThat(directories).isEqualTo(marked);
     }
 
     @Test

@@ -148,8 +148,8 @@ final class PackagesIT {
 
     @Test
     void theArchiveRunsWhereverItIsUnpacked() throws Exception {
-        Path folder = Files.createDirectories(system.resolve("opt/my programs"));
-        run("tar", "-xzf", packaged(".tar.gz").toString(), "-C", folder.toString(), "--strip-components=1");
+        Path directory = Files.createDirectories(system.resolve("opt/my programs"));
+        run("tar", "-xzf", packaged(".tar.gz").toString(), "-C", directory.toString(), "--strip-components=1");
 
         String result = inSystem(
                 "nobody",
@@ -161,9 +161,9 @@ final class PackagesIT {
                 "--duration=5s");
 
         assertThat(result).contains("ok");
-        assertThat(folder.resolve("bin/kindling.cmd")).content().contains("\r\n");
-        assertThat(folder.resolve("LICENSE")).exists();
-        assertThat(folder.resolve("share/man/man1/kindling-peer.1")).exists();
+        assertThat(directory.resolve("bin/kindling.cmd")).content().contains("\r\n");
+        assertThat(directory.resolve("LICENSE")).exists();
+        assertThat(directory.resolve("share/man/man1/kindling-peer.1")).exists();
     }
 
     @Test
@@ -188,9 +188,9 @@ final class PackagesIT {
     /** Boots the system, whose first service runs the commands of the page and then ends it. */
     @Test
     void theCommandsOfTheOperatingPageWork() throws Exception {
-        Path folder = Files.createDirectories(system.resolve("opt/operator"));
-        Files.copy(packaged(".deb"), folder.resolve("kindling.deb"));
-        Files.writeString(folder.resolve("page.sh"), String.join("\n", commands()) + "\n" + ADMINISTRATION);
+        Path directory = Files.createDirectories(system.resolve("opt/operator"));
+        Files.copy(packaged(".deb"), directory.resolve("kindling.deb"));
+        Files.writeString(directory.resolve("page.sh"), String.join("\n", commands()) + "\n" + ADMINISTRATION);
         Files.writeString(system.resolve("etc/systemd/system/page.service"), PAGE_SERVICE);
         run("chroot", system.toString(), "systemctl", "enable", "page.service");
 
@@ -206,7 +206,7 @@ final class PackagesIT {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
 
-        assertThat(machine.waitFor()).as(() -> read(folder.resolve("page.log"))).isZero();
+        assertThat(machine.waitFor()).as(() -> read(directory.resolve("page.log"))).isZero();
     }
 
     /**

@@ -48,7 +48,7 @@ public final class BearerToken {
         random.nextBytes(bytes);
         String token = HexFormat.of().formatHex(bytes);
         PrivateFiles.write(file, (token + "\n").getBytes(StandardCharsets.US_ASCII));
-        PrivateFiles.syncFolder(file);
+        PrivateFiles.syncDirectory(file);
         return token;
     }
 }

@@ -12,20 +12,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Files and directories that are written in a {@link ScratchFolder} beside their destination, and get their names only
+ * Files and directories that are written in a {@link ScratchDirectory} beside their destination, and get their names
+ * only
  * when they are complete. Everything that a command writes outside a data directory is written this way.
  *
  * <p>Rationale: any fixed temporary name, such as {@code NAME.new}, may be a file of the user.
  */
 public final class Draft implements AutoCloseable {
     private final Path destination;
-    private final ScratchFolder scratch;
-    private final Path folder;
+    private final ScratchDirectory scratch;
+    private final Path directory;
 
-    private Draft(Path destination, ScratchFolder scratch) {
+    private Draft(Path destination, ScratchDirectory scratch) {
         this.destination = destination;
         this.scratch = scratch;
-        this.folder = scratch.path().resolve("content");
+        this.directory = scratch.path().resolve("content");
     }
 
     /** The destination has an entry of this name, which was not changed. */
@@ -42,9 +43,9 @@ public final class Draft implements AutoCloseable {
         if (!Files.isDirectory(destination)) {
             Files.createDirectories(destination);
         }
-        Draft draft = new Draft(destination, ScratchFolder.hiddenIn(destination, "unfinished"));
+        Draft draft = new Draft(destination, ScratchDirectory.hiddenIn(destination, "unfinished"));
         try {
-            Files.createDirectory(draft.folder);
+            Files.createDirectory(draft.directory);
             return draft;
         } catch (IOException e) {
             draft.close();
@@ -71,13 +72,13 @@ public final class Draft implements AutoCloseable {
     }
 
     /** Where the entries are written. */
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     /** Where the entry is written that becomes this target. */
     public Path of(Path target) {
-        return folder.resolve(String.valueOf(target.getFileName()));
+        return directory.resolve(String.valueOf(target.getFileName()));
     }
 
     /** A path for working files, which never reach the destination. */
@@ -109,7 +110,7 @@ public final class Draft implements AutoCloseable {
                 }
                 throw e;
             }
-            PrivateFiles.syncFolder(scratch.path());
+            PrivateFiles.syncDirectory(scratch.path());
         });
     }
 
@@ -119,18 +120,18 @@ public final class Draft implements AutoCloseable {
             for (Path entry : entries()) {
                 PrivateFiles.rename(entry, target(entry));
             }
-            PrivateFiles.syncFolder(scratch.path());
+            PrivateFiles.syncDirectory(scratch.path());
         });
     }
 
     private List<Path> entries() throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
         }
     }
 
     private Path target(Path entry) {
-        return destination.resolve(folder.relativize(entry));
+        return destination.resolve(directory.relativize(entry));
     }
 
     /** Rationale: link(2) never replaces anything, while rename(2) replaces a file that appears after the check. */

@@ -51,11 +51,11 @@ public final class FileAccess {
         }
     }
 
-    static void createFolder(Path folder, String permissions) throws IOException {
-        if (hasPermissions(folder)) {
-            Files.createDirectory(folder, attribute(permissions));
+    static void createDirectory(Path directoryPath, String permissions) throws IOException {
+        if (hasPermissions(directoryPath)) {
+            Files.createDirectory(directoryPath, attribute(permissions));
         } else {
-            set(Files.createDirectory(folder), permissions);
+            set(Files.createDirectory(directoryPath), permissions);
         }
     }
 

@@ -58,7 +58,7 @@ public final class FileFailure {
         String text = String.valueOf(failure.getMessage());
         String file = failure instanceof FileSystemException named && named.getFile() != null ? named.getFile() : "";
         if (text.endsWith("Not a directory")) {
-            return Optional.of(notFolder(existing(Path.of(file))));
+            return Optional.of(notDirectory(existing(Path.of(file))));
         }
         if (text.endsWith("Is a directory")) {
             return Optional.of("it is a directory, not a file");
@@ -78,7 +78,7 @@ public final class FileFailure {
         return Optional.empty();
     }
 
-    private static String notFolder(Path file) {
+    private static String notDirectory(Path file) {
         return "'" + file + "' is a file, not a directory";
     }
 
@@ -100,20 +100,20 @@ public final class FileFailure {
     }
 
     /** Why a directory cannot be examined: one above it may not be entered, or is a file; empty if it can. */
-    public static Optional<String> hidden(Path folder) {
-        if (Files.exists(folder) || Files.notExists(folder)) {
+    public static Optional<String> hidden(Path directory) {
+        if (Files.exists(directory) || Files.notExists(directory)) {
             return Optional.empty();
         }
-        Path existing = existing(folder);
-        return Optional.of(Files.isRegularFile(existing) ? notFolder(existing) : denied(folder.toString()));
+        Path existing = existing(directory);
+        return Optional.of(Files.isRegularFile(existing) ? notDirectory(existing) : denied(directory.toString()));
     }
 
     /** The directory that may not be entered or written, or the file itself. */
     private static Path blocked(Path file) {
         Path existing = existing(file);
-        for (Path folder = existing.getParent(); folder != null; folder = folder.getParent()) {
-            if (Files.isDirectory(folder) && !Files.isExecutable(folder)) {
-                return folder;
+        for (Path directory = existing.getParent(); directory != null; directory = directory.getParent()) {
+            if (Files.isDirectory(directory) && !Files.isExecutable(directory)) {
+                return directory;
             }
         }
         return existing;

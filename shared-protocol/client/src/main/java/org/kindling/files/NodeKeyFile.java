@@ -79,7 +79,7 @@ public record NodeKeyFile(Path path) {
                         ChecksummedFile.VERSION, key.seed().toArray()));
         PrivateFiles.rewriteForOwner(path, content);
         if (Files.deleteIfExists(old())) {
-            PrivateFiles.syncFolder(path);
+            PrivateFiles.syncDirectory(path);
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class PrivateFiles {
     private static final String FILE = "rw-------";
-    private static final String FOLDER = "rwx------";
+    private static final String DIRECTORY = "rwx------";
 
     /** How often, and at which interval, a file is tried again that another program has open on Windows. */
     private static final int REPLACE_ATTEMPTS_MAX = 40;
@@ -29,23 +29,23 @@ public final class PrivateFiles {
     private PrivateFiles() {}
 
     /** Creates this directory for its owner only; removes the permissions of others if it exists. */
-    public static void createFolder(Path folder) throws IOException {
-        if (Files.isDirectory(folder)) {
-            if (isOpenToOthers(folder)) {
-                FileAccess.set(folder, FOLDER);
+    public static void createDirectory(Path directory) throws IOException {
+        if (Files.isDirectory(directory)) {
+            if (isOpenToOthers(directory)) {
+                FileAccess.set(directory, DIRECTORY);
             }
             return;
         }
-        Path parent = folder.toAbsolutePath().getParent();
+        Path parent = directory.toAbsolutePath().getParent();
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        createChild(folder);
+        createChild(directory);
     }
 
     /** Creates a directory for its owner only, in one that must exist. */
-    public static void createChild(Path folder) throws IOException {
-        FileAccess.createFolder(folder, FOLDER);
+    public static void createChild(Path directory) throws IOException {
+        FileAccess.createDirectory(directory, DIRECTORY);
     }
 
     /** Creates an empty file that only its owner may read; an existing one is deleted first. */
@@ -95,7 +95,7 @@ public final class PrivateFiles {
     /** Atomically and durably replaces a file, which this process must not have open, with a finished one. */
     public static void replace(Path finished, Path target) throws IOException {
         rename(finished, target);
-        syncFolder(target);
+        syncDirectory(target);
     }
 
     /** Rationale for the attempts: Windows refuses while a command or a virus scanner reads one of the files. */
@@ -125,15 +125,15 @@ public final class PrivateFiles {
     }
 
     /** Makes the entries of a file's directory durable. */
-    public static void syncFolder(Path file) throws IOException {
+    public static void syncDirectory(Path file) throws IOException {
         if (FileAccess.isOnWindows(file)) {
             return;
         }
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder == null) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null) {
             return;
         }
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
@@ -187,9 +187,9 @@ public final class PrivateFiles {
      * it, or no one may, or it lies in the directory {@code ..TIME} to which Kubernetes links.
      */
     private static boolean isProvided(Path file) throws IOException {
-        Path folder = file.toRealPath().getParent();
+        Path directory = file.toRealPath().getParent();
         boolean isLinked =
-                folder != null && String.valueOf(folder.getFileName()).startsWith("..");
+                directory != null && String.valueOf(directory.getFileName()).startsWith("..");
         return isLinked || !Files.isWritable(file) || !FileAccess.hasAny(file, "-w--w--w-");
     }
 

@@ -14,9 +14,9 @@ public final class SpecFile {
     private SpecFile() {}
 
     /** Empty if there is none, or if it is damaged. */
-    public static Optional<NetworkSpec> read(Path folder) {
-        Optional<byte[]> content = ChecksummedFile.content(folder.resolve(NAME))
-                .or(() -> ChecksummedFile.content(folder.resolve(NAME + ChecksummedFile.OLD)));
+    public static Optional<NetworkSpec> read(Path directory) {
+        Optional<byte[]> content = ChecksummedFile.content(directory.resolve(NAME))
+                .or(() -> ChecksummedFile.content(directory.resolve(NAME + ChecksummedFile.OLD)));
         try {
             return content.isEmpty() ? Optional.empty() : Optional.of(LedgerReader.networkSpec(content.get()));
         } catch (MalformedException e) {

@@ -12,39 +12,39 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DraftTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void nothingHasItsNameBeforeItIsPublished() throws IOException {
-        try (Draft draft = Draft.in(folder)) {
-            Files.writeString(draft.of(folder.resolve("a")), "half");
+        try (Draft draft = Draft.in(directory)) {
+            Files.writeString(draft.of(directory.resolve("a")), "half");
 
-            assertThat(folder.resolve("a")).doesNotExist();
+            assertThat(directory.resolve("a")).doesNotExist();
         }
 
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void aNameThatIsTakenMeanwhileKeepsItsContentAndNoOtherFileAppears() throws IOException {
-        try (Draft draft = Draft.in(folder)) {
-            Files.writeString(draft.folder().resolve("a"), "new");
-            Files.writeString(draft.folder().resolve("b"), "new");
-            Files.writeString(folder.resolve("b"), "mine");
+        try (Draft draft = Draft.in(directory)) {
+            Files.writeString(draft.directory().resolve("a"), "new");
+            Files.writeString(draft.directory().resolve("b"), "new");
+            Files.writeString(directory.resolve("b"), "mine");
 
             assertThatThrownBy(draft::publish)
                     .isInstanceOf(Draft.NameTaken.class)
-                    .hasMessageContaining(folder.resolve("b").toString());
+                    .hasMessageContaining(directory.resolve("b").toString());
         }
 
-        assertThat(folder.toFile().list()).containsExactly("b");
-        assertThat(folder.resolve("b")).hasContent("mine");
+        assertThat(directory.toFile().list()).containsExactly("b");
+        assertThat(directory.resolve("b")).hasContent("mine");
     }
 
     @Test
     void aDirectoryReplacesNeitherAnEmptyOneNorALinkThatLeadsNowhere() throws IOException {
-        Path empty = Files.createDirectory(folder.resolve("empty"));
-        Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("unmounted"));
+        Path empty = Files.createDirectory(directory.resolve("empty"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("unmounted"));
 
         for (Path target : List.of(empty, link)) {
             try (Draft draft = Draft.beside(target)) {
@@ -57,26 +57,26 @@ final class DraftTest {
 
     @Test
     void aDraftThatTheEndOfTheProcessHasDeletedIsNotPublished() throws IOException {
-        try (Draft draft = Draft.in(folder)) {
-            Files.writeString(draft.folder().resolve("a"), "half");
+        try (Draft draft = Draft.in(directory)) {
+            Files.writeString(draft.directory().resolve("a"), "half");
 
-            ScratchFolder.closeAt(draft.folder().getParent());
+            ScratchDirectory.closeAt(draft.directory().getParent());
 
             assertThatThrownBy(draft::publish).hasMessage("interrupted");
-            assertThat(folder).isEmptyDirectory();
+            assertThat(directory).isEmptyDirectory();
         }
     }
 
     @Test
     void theNextDraftDeletesThatOfAKilledProcessAndNothingElse() throws IOException {
-        Path killed = Files.createDirectory(folder.resolve(".kindling-unfinished-1"));
+        Path killed = Files.createDirectory(directory.resolve(".kindling-unfinished-1"));
         Files.createFile(killed.resolve("deleted-when-unlocked"));
-        Path users = Files.createDirectory(folder.resolve(".kindling-unfinished-2"));
+        Path users = Files.createDirectory(directory.resolve(".kindling-unfinished-2"));
 
-        try (Draft running = Draft.in(folder)) {
-            Draft.in(folder).close();
+        try (Draft running = Draft.in(directory)) {
+            Draft.in(directory).close();
 
-            assertThat(running.folder()).exists();
+            assertThat(running.directory()).exists();
         }
 
         assertThat(killed).doesNotExist();

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files with secrets, as users and service managers provide them. */
 final class PrivateFilesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r--r--", "rw-r-----", "rw-rw----"})
     void aFileOfTheUserMustBePrivate(String permissions) throws Exception {
-        Path file = file(folder.resolve("wallet"), permissions);
+        Path file = file(directory.resolve("wallet"), permissions);
 
         assertThatThrownBy(() -> PrivateFiles.requirePrivate(file)).hasMessageContaining("chmod 600");
     }
@@ -27,17 +27,17 @@ final class PrivateFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"r--------", "r--r-----", "r--r--r--"})
     void aReadOnlyFileIsAccepted(String permissions) throws Exception {
-        Path file = file(folder.resolve("wallet"), permissions);
+        Path file = file(directory.resolve("wallet"), permissions);
 
         assertThatCode(() -> PrivateFiles.requirePrivate(file)).doesNotThrowAnyException();
     }
 
     @Test
     void aKubernetesSecretIsAccepted() throws Exception {
-        Path version = Files.createDirectory(folder.resolve("..2026_01_02_03_04_05.678"));
+        Path version = Files.createDirectory(directory.resolve("..2026_01_02_03_04_05.678"));
         file(version.resolve("wallet"), "rw-r--r--");
-        Files.createSymbolicLink(folder.resolve("..data"), version.getFileName());
-        Path link = Files.createSymbolicLink(folder.resolve("wallet"), Path.of("..data", "wallet"));
+        Files.createSymbolicLink(directory.resolve("..data"), version.getFileName());
+        Path link = Files.createSymbolicLink(directory.resolve("wallet"), Path.of("..data", "wallet"));
 
         assertThatCode(() -> PrivateFiles.requirePrivate(link)).doesNotThrowAnyException();
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Text in the encodings that editors save. */
 final class TextFileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -29,7 +29,7 @@ final class TextFileTest {
     void theEncodingIsRecognised(String charset, String mark) throws Exception {
         String saved = mark + "first\r\n\r\nBürgerkasse \r\n";
 
-        Path file = Files.write(folder.resolve("file"), saved.getBytes(Charset.forName(charset)));
+        Path file = Files.write(directory.resolve("file"), saved.getBytes(Charset.forName(charset)));
 
         assertThat(TextFile.read(file)).isEqualTo("first\n\nBürgerkasse");
         assertThat(TextFile.lines(file)).containsExactly("first", "", "Bürgerkasse");
@@ -44,7 +44,7 @@ final class TextFileTest {
     @Test
     void anotherEncodingIsReportedWithItsLineButNotItsContent() throws Exception {
         Path file = Files.write(
-                folder.resolve("file"), "first\r\nsecret Bürgerkasse\r\n".getBytes(StandardCharsets.ISO_8859_1));
+                directory.resolve("file"), "first\r\nsecret Bürgerkasse\r\n".getBytes(StandardCharsets.ISO_8859_1));
 
         assertThatThrownBy(() -> TextFile.read(file))
                 .isInstanceOf(TextFile.NotText.class)
@@ -56,7 +56,7 @@ final class TextFileTest {
 
     @Test
     void anEmptyFileIsEmptyText() throws Exception {
-        assertThat(TextFile.value(Files.write(folder.resolve("file"), new byte[0])))
+        assertThat(TextFile.value(Files.write(directory.resolve("file"), new byte[0])))
                 .isEmpty();
     }
 }

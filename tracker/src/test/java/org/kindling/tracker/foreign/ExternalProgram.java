@@ -24,12 +24,12 @@ public final class ExternalProgram implements AutoCloseable {
     }
 
     /** @param debian the Debian package of the program */
-    public static ExternalProgram start(String debian, Path folder, List<String> command) throws IOException {
+    public static ExternalProgram start(String debian, Path directoryPath, List<String> command) throws IOException {
         Path executable = Path.of(command.get(0));
         assertThat(executable).as("apt-get install " + debian).isExecutable();
-        Path output = Files.createTempFile(folder, executable.getFileName() + "-", ".txt");
+        Path output = Files.createTempFile(directoryPath, executable.getFileName() + "-", ".txt");
         Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -43,14 +43,14 @@ public final class ExternalProgram implements AutoCloseable {
      * @param listen addresses with ports, separated by commas
      */
     public static ExternalProgram libtorrent(
-            List<String> through, Path folder, Path torrent, Path shared, String listen) throws IOException {
-        Path script = Files.createTempFile(folder, "share-", ".py");
+            List<String> through, Path directoryPath, Path torrent, Path shared, String listen) throws IOException {
+        Path script = Files.createTempFile(directoryPath, "share-", ".py");
         try (InputStream source = ExternalProgram.class.getResourceAsStream("share.py")) {
             Files.write(script, Objects.requireNonNull(source).readAllBytes());
         }
         List<String> command = new ArrayList<>(through);
         command.addAll(List.of("/usr/bin/python3", script.toString(), torrent.toString(), shared.toString(), listen));
-        return start("python3-libtorrent", folder, command);
+        return start("python3-libtorrent", directoryPath, command);
     }
 
     /** Always true; if the program has ended, the test fails with its output. */

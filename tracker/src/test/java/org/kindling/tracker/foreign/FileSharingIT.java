@@ -25,7 +25,7 @@ final class FileSharingIT {
     private static final int TWO = 2;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Vertx vertx;
     private Tracker tracker;
@@ -44,9 +44,9 @@ final class FileSharingIT {
 
     @Test
     void libtorrentDownloadsFromAria2OverHttp() throws Exception {
-        Path torrent = file.torrent(folder, tracker.url() + "/announce");
-        Path here = folder("here");
-        Path there = folder("there");
+        Path torrent = file.torrent(directory, tracker.url() + "/announce");
+        Path here = directory("here");
+        Path there = directory("there");
         file.complete(here);
 
         try (ExternalProgram seeder = aria2(torrent, here)) {
@@ -63,9 +63,9 @@ final class FileSharingIT {
 
     @Test
     void aria2DownloadsFromLibtorrentOverUdp() throws Exception {
-        Path torrent = file.torrent(folder, tracker.udpUrl().orElseThrow() + "/announce");
-        Path here = folder("here");
-        Path there = folder("there");
+        Path torrent = file.torrent(directory, tracker.udpUrl().orElseThrow() + "/announce");
+        Path here = directory("here");
+        Path there = directory("there");
         file.complete(here);
 
         try (ExternalProgram seeder = libtorrent(torrent, here)) {
@@ -95,19 +95,19 @@ final class FileSharingIT {
         assertThat(stats().datagramsIgnored().get("malformed")).isZero();
     }
 
-    private Path folder(String name) throws IOException {
-        return Files.createDirectory(folder.resolve(name));
+    private Path directory(String name) throws IOException {
+        return Files.createDirectory(directory.resolve(name));
     }
 
     private ExternalProgram libtorrent(Path torrent, Path shared) throws Exception {
-        return ExternalProgram.libtorrent(List.of(), folder, torrent, shared, "127.0.0.1:" + FreePort.take());
+        return ExternalProgram.libtorrent(List.of(), directory, torrent, shared, "127.0.0.1:" + FreePort.take());
     }
 
     /** The DHT is enabled, because aria2 uses no UDP trackers without it, but has no bootstrap nodes. */
     private ExternalProgram aria2(Path torrent, Path shared) throws IOException {
         return ExternalProgram.start(
                 "aria2",
-                folder,
+                directory,
                 List.of(
                         "/usr/bin/aria2c",
                         "--no-conf",
@@ -117,7 +117,7 @@ final class FileSharingIT {
                         "--listen-port=" + FreePort.take(),
                         "--enable-dht",
                         "--dht-listen-port=" + FreePort.take(),
-                        "--dht-file-path=" + folder.resolve("dht.dat"),
+                        "--dht-file-path=" + directory.resolve("dht.dat"),
                         "--seed-ratio=0",
                         "--bt-hash-check-seed",
                         "--check-integrity",

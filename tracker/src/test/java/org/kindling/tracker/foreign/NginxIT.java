@@ -42,7 +42,7 @@ final class NginxIT {
     private static final String PROXY = "127.0.0.2";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Vertx vertx = Vertx.vertx();
 
@@ -54,7 +54,7 @@ final class NginxIT {
     @Test
     void clientsKeepTheirAddressOverHttpAndHttps() throws Exception {
         PrivateAuthority authority = PrivateAuthority.create();
-        authority.issue(folder, Period.lasting(Duration.ofDays(1)), "127.0.0.1");
+        authority.issue(directory, Period.lasting(Duration.ofDays(1)), "127.0.0.1");
         TrustedProxies proxies = new TrustedProxies(List.of(AddressRange.parse(PROXY)));
         Tracker tracker =
                 FutureResult.now(Tracker.start(vertx, TrackerOptions.standard().behind(proxies, false)));
@@ -101,18 +101,18 @@ final class NginxIT {
                 .replace("listen 80;", "listen " + plain + ";")
                 .replace("listen 443 ssl;", "listen " + secure + " ssl;")
                 .replace("127.0.0.1:7070", "127.0.0.1:" + tracker)
-                .replace("/etc/letsencrypt/live/tracker.example.org", folder.toString());
-        assertThat(servers).contains(plain, secure, ":" + tracker, folder.toString());
-        Path configuration = folder.resolve("nginx.conf");
+                .replace("/etc/letsencrypt/live/tracker.example.org", directory.toString());
+        assertThat(servers).contains(plain, secure, ":" + tracker, directory.toString());
+        Path configuration = directory.resolve("nginx.conf");
         Files.writeString(
                 configuration,
-                "pid " + folder.resolve("nginx.pid")
+                "pid " + directory.resolve("nginx.pid")
                         + ";\ndaemon off;\nmaster_process off;\nevents {}\nhttp {\nproxy_bind " + PROXY
                         + ";\n" + servers
                         + "}\n");
         return ExternalProgram.start(
                 "nginx",
-                folder,
-                List.of("/usr/sbin/nginx", "-e", "stderr", "-p", folder.toString(), "-c", configuration.toString()));
+                directory,
+                List.of("/usr/sbin/nginx", "-e", "stderr", "-p", directory.toString(), "-c", configuration.toString()));
     }
 }

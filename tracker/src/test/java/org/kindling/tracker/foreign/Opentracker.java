@@ -29,9 +29,9 @@ public final class Opentracker implements AutoCloseable {
         this.port = port;
     }
 
-    /** @param folder its working directory; opentracker changes its root to it and drops its privileges */
-    public static Opentracker begin(Path folder, InfoHash served) throws IOException {
-        Path home = Files.createDirectories(folder);
+    /** @param directory its working directory; opentracker changes its root to it and drops its privileges */
+    public static Opentracker begin(Path directory, InfoHash served) throws IOException {
+        Path home = Files.createDirectories(directory);
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(home.resolve(WHITELIST), served.bytes().hex() + "\n", US_ASCII);
         int port = FreePort.take();

@@ -32,7 +32,7 @@ final class SameAnswersIT {
     private static final String GOOD = "announce?info_hash=" + "%dd".repeat(20) + ID + "&left=5&compact=1";
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     private Vertx vertx;
     private Tracker tracker;
@@ -44,7 +44,7 @@ final class SameAnswersIT {
         BareLimits onlyThat = BareLimits.standard().with(SwarmRule.only(List.of(SWARM)));
         tracker = FutureResult.now(Tracker.start(
                 vertx, TrackerOptions.standard().with(DirectoryLimits.standard().with(onlyThat))));
-        opentracker = Opentracker.begin(folder, SWARM);
+        opentracker = Opentracker.begin(directoryPath, SWARM);
     }
 
     @AfterEach

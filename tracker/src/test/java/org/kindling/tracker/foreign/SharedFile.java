@@ -29,14 +29,14 @@ public final class SharedFile {
         new SplittableRandom(1).nextBytes(content);
     }
 
-    /** Writes the complete file to this folder. */
-    public void complete(Path folder) throws IOException {
-        Files.write(folder.resolve(NAME), content);
+    /** Writes the complete file to this directory. */
+    public void complete(Path directory) throws IOException {
+        Files.write(directory.resolve(NAME), content);
     }
 
-    /** Whether the folder contains the complete file. */
-    public boolean isWhole(Path folder) {
-        Path file = folder.resolve(NAME);
+    /** Whether the directory contains the complete file. */
+    public boolean isWhole(Path directory) {
+        Path file = directory.resolve(NAME);
         try {
             return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
         } catch (IOException e) {
@@ -45,7 +45,7 @@ public final class SharedFile {
     }
 
     /** Writes the torrent with this announce URL. */
-    public Path torrent(Path folder, String announceUrl) throws IOException {
+    public Path torrent(Path directory, String announceUrl) throws IOException {
         Bencode info = Bencode.Dictionary.of(Map.of(
                 "length", new Bencode.Whole(content.length),
                 "name", Bencode.Text.of(NAME),
@@ -53,7 +53,7 @@ public final class SharedFile {
                 "pieces", new Bencode.Text(Bytes.wrap(pieces())),
                 "private", new Bencode.Whole(1)));
         Bencode torrent = Bencode.Dictionary.of(Map.of("announce", Bencode.Text.of(announceUrl), "info", info));
-        return Files.write(folder.resolve("shared.torrent"), BencodeWriter.write(torrent));
+        return Files.write(directory.resolve("shared.torrent"), BencodeWriter.write(torrent));
     }
 
     private byte[] pieces() {

@@ -16,7 +16,7 @@ import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.peer.core.consensus.pow.Retarget;
 import org.kindling.peer.core.consensus.pow.WorkNetwork;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.crypto.Hash;
@@ -111,11 +111,11 @@ final class SignedChain {
      *
      * @param reports receives what the disk reports
      */
-    void writeTo(Path folder, Consumer<String> reports) throws IOException {
-        try (PeerFolder peerFolder = PeerFolder.open(folder, report -> reports.accept(report.line()))) {
-            peerFolder.apiToken(new SecureRandom());
-            peerFolder.nodeKey(new SecureRandom());
-            try (Store store = peerFolder.store(spec, Runnable::run)) {
+    void writeTo(Path directory, Consumer<String> reports) throws IOException {
+        try (DataDirectory dataDirectory = DataDirectory.open(directory, report -> reports.accept(report.line()))) {
+            dataDirectory.apiToken(new SecureRandom());
+            dataDirectory.nodeKey(new SecureRandom());
+            try (Store store = dataDirectory.store(spec, Runnable::run)) {
                 build(block -> persist(store, block));
             }
         } catch (UncheckedIOException e) {

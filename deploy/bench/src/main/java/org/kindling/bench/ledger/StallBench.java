@@ -26,7 +26,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -36,9 +36,9 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * ledger, and the time and heap of a start. Each figure comes from a JVM of its own.
  *
  * @param starts number of starts of each peer
- * @param folder directory for the data of the peers; not deleted
+ * @param directory directory for the data of the peers; not deleted
  */
-public record StallBench(int slots, int starts, Path folder, Consumer<String> progress) {
+public record StallBench(int slots, int starts, Path directory, Consumer<String> progress) {
     /** Slots with finality before the stall. */
     private static final int HEALTHY_SLOTS = 300;
 
@@ -92,11 +92,11 @@ public record StallBench(int slots, int starts, Path folder, Consumer<String> pr
 
     /** Runs a program on the directory of a peer, and returns the numbers that it reports. */
     private double[] figures(Class<?> program, String peer, String... more) throws IOException {
-        Path log = folder.resolve(peer + ".log");
-        Path figures = folder.resolve(peer + ".figures");
+        Path log = directory.resolve(peer + ".log");
+        Path figures = directory.resolve(peer + ".figures");
         ProcessBuilder java = Jvm.of(program).redirectErrorStream(true).redirectOutput(log.toFile());
         java.command().addAll(1, NativeCode.loads() ? PeerProcess.COMPILER_OPTIONS : List.of());
-        java.command().addAll(List.of(folder.resolve(peer).toString(), figures.toString()));
+        java.command().addAll(List.of(directory.resolve(peer).toString(), figures.toString()));
         java.command().addAll(List.of(more));
         if (Leftovers.start(java).onExit().join().exitValue() != 0) {
             throw new StartFailed("the " + peer + " peer failed: " + Files.readString(log));
@@ -135,7 +135,7 @@ public record StallBench(int slots, int starts, Path folder, Consumer<String> pr
         public static void main(String[] arguments) throws IOException {
             int slots = Integer.parseInt(arguments[2]);
             NetworkSpec spec = VotedChain.spec((long) HEALTHY_SLOTS + slots, System.currentTimeMillis());
-            try (PeerFolder home = PeerFolder.open(Path.of(arguments[0]), report -> {})) {
+            try (DataDirectory home = DataDirectory.open(Path.of(arguments[0]), report -> {})) {
                 home.apiToken(new SecureRandom());
                 home.nodeKey(new SecureRandom());
                 try (Store store = home.store(spec, Runnable::run)) {

@@ -29,18 +29,18 @@ public final class StartupBench {
 
     private final int transactions;
     private final int starts;
-    private final Path folder;
+    private final Path directory;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
 
     /**
      * @param starts number of starts of each kind
-     * @param folder directory for the data of the peer; not deleted
+     * @param directory directory for the data of the peer; not deleted
      */
-    public StartupBench(int transactions, int starts, Path folder, Consumer<String> progress) {
+    public StartupBench(int transactions, int starts, Path directory, Consumer<String> progress) {
         this.transactions = transactions;
         this.starts = starts;
-        this.folder = folder;
+        this.directory = directory;
         this.progress = progress;
     }
 
@@ -56,7 +56,7 @@ public final class StartupBench {
         SignedChain chain = new SignedChain(transactions, System.currentTimeMillis());
         progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
         chain.writeTo(data(), line -> progress.accept(line));
-        NetworkDirectory.writeSpecIfAbsent(folder, chain.spec());
+        NetworkDirectory.writeSpecIfAbsent(directory, chain.spec());
         progress.accept("first start, which also builds the index");
         List<Double> first = new ArrayList<>();
         PeerProcess running = start(chain.blocks(), first);
@@ -73,7 +73,7 @@ public final class StartupBench {
     }
 
     private Path data() {
-        return folder.resolve("peer");
+        return directory.resolve("peer");
     }
 
     /** Starts the peer, and adds the seconds until it is ready. */
@@ -82,7 +82,7 @@ public final class StartupBench {
         Files.deleteIfExists(url);
         long startNanos = System.nanoTime();
         PeerProcess peer = PeerProcess.start(
-                MAIN_CLASS, data(), List.of("peer", "--data", data().toString(), "--network", folder.toString()));
+                MAIN_CLASS, data(), List.of("peer", "--data", data().toString(), "--network", directory.toString()));
         while (!Files.exists(url) || !isReady(url, height)) {
             if (!peer.process().isAlive()) {
                 throw new StartFailed("the peer ended before it was ready; its log is " + data().resolve("peer.log"));
@@ -112,7 +112,7 @@ public final class StartupBench {
             try {
                 Jvm.empty()
                         .redirectInput(ProcessBuilder.Redirect.from(
-                                folder.resolve(NetworkDirectory.SPEC_FILE).toFile()))
+                                directory.resolve(NetworkDirectory.SPEC_FILE).toFile()))
                         .start()
                         .onExit()
                         .join();

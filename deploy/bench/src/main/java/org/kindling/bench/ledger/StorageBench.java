@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.kindling.bench.Rounding;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.LedgerCodec;
@@ -30,17 +30,17 @@ public final class StorageBench {
 
     private final int transactions;
     private final int accountsMax;
-    private final Path folder;
+    private final Path directory;
     private final Consumer<String> progress;
 
     /**
      * @param accountsMax the largest number of accounts to measure with
-     * @param folder directory for the files; not deleted
+     * @param directory directory for the files; not deleted
      */
-    public StorageBench(int transactions, int accountsMax, Path folder, Consumer<String> progress) {
+    public StorageBench(int transactions, int accountsMax, Path directory, Consumer<String> progress) {
         this.transactions = transactions;
         this.accountsMax = accountsMax;
-        this.folder = folder;
+        this.directory = directory;
         this.progress = progress;
     }
 
@@ -105,9 +105,10 @@ public final class StorageBench {
     }
 
     private void withStore(String name, NetworkSpec spec, Consumer<Store> work) throws IOException {
-        try (PeerFolder peerFolder = PeerFolder.open(folder.resolve(name), report -> progress.accept(report.line()))) {
-            peerFolder.nodeKey(new SecureRandom());
-            try (Store store = peerFolder.store(spec, Runnable::run)) {
+        try (DataDirectory dataDirectory =
+                DataDirectory.open(directory.resolve(name), report -> progress.accept(report.line()))) {
+            dataDirectory.nodeKey(new SecureRandom());
+            try (Store store = dataDirectory.store(spec, Runnable::run)) {
                 work.accept(store);
             }
         } catch (UncheckedIOException e) {
@@ -130,7 +131,7 @@ public final class StorageBench {
     private double writeRaw(List<Block> blocks) throws IOException {
         List<byte[]> encoded = blocks.stream().map(LedgerCodec::encode).toList();
         try (FileChannel file =
-                FileChannel.open(folder.resolve("raw"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                FileChannel.open(directory.resolve("raw"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long startNanos = System.nanoTime();
             for (byte[] bytes : encoded) {
                 ByteBuffer left = ByteBuffer.wrap(bytes);

@@ -21,7 +21,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.ledger.Height;
@@ -40,18 +40,18 @@ public final class SyncBench {
 
     private final int transactions;
     private final int sources;
-    private final Path folder;
+    private final Path directory;
     private final Consumer<String> progress;
 
     /**
      * @param sources number of peers that have the chain
-     * @param folder directory for the data of all peers; not deleted
+     * @param directory directory for the data of all peers; not deleted
      * @param progress receives progress messages
      */
-    public SyncBench(int transactions, int sources, Path folder, Consumer<String> progress) {
+    public SyncBench(int transactions, int sources, Path directory, Consumer<String> progress) {
         this.transactions = transactions;
         this.sources = sources;
-        this.folder = folder;
+        this.directory = directory;
         this.progress = progress;
     }
 
@@ -76,7 +76,7 @@ public final class SyncBench {
         progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
         chain.writeTo(server(0), progress);
         for (int source = 1; source < sources; source++) {
-            try (PeerFolder other = PeerFolder.open(server(source), report -> progress.accept(report.line()))) {
+            try (DataDirectory other = DataDirectory.open(server(source), report -> progress.accept(report.line()))) {
                 other.nodeKey(new SecureRandom());
             }
             Files.copy(server(0).resolve(BLOCKS), server(source).resolve(BLOCKS));
@@ -104,7 +104,7 @@ public final class SyncBench {
         long start = System.nanoTime();
         PeerNode fresh = start(
                 facilities,
-                PeerOptions.in(folder.resolve("fresh"))
+                PeerOptions.in(directory.resolve("fresh"))
                         .of(chain.spec())
                         .knowing(servers.stream()
                                 .map(server -> new Door(server.node(), server.endpoint()))
@@ -121,11 +121,12 @@ public final class SyncBench {
     }
 
     private Path server(int number) {
-        return folder.resolve("server-" + number);
+        return directory.resolve("server-" + number);
     }
 
     private static PeerNode start(Facilities facilities, PeerOptions options) {
-        return Await.result(PeerNode.start(facilities, options), "the peer in " + options.folder() + " did not start");
+        return Await.result(
+                PeerNode.start(facilities, options), "the peer in " + options.directory() + " did not start");
     }
 
     /** The serving peer of a real network has indexed its blocks long ago. */

@@ -41,7 +41,7 @@ public final class AnvilBench {
     private final String program;
     private final int accounts;
     private final int transactions;
-    private final Path folder;
+    private final Path directoryPath;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -49,13 +49,13 @@ public final class AnvilBench {
 
     /**
      * @param program path or name of anvil
-     * @param folder working directory of anvil
+     * @param directoryPath working directory of anvil
      */
-    public AnvilBench(String program, int accounts, int transactions, Path folder, Consumer<String> progress) {
+    public AnvilBench(String program, int accounts, int transactions, Path directoryPath, Consumer<String> progress) {
         this.program = program;
         this.accounts = accounts;
         this.transactions = transactions;
-        this.folder = folder;
+        this.directoryPath = directoryPath;
         this.progress = progress;
     }
 
@@ -146,9 +146,9 @@ public final class AnvilBench {
                             "1",
                             "--disable-block-gas-limit",
                             "--silent")
-                    .directory(folder.toFile())
+                    .directory(directoryPath.toFile())
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("anvil.log").toFile()));
+                    .redirectOutput(directoryPath.resolve("anvil.log").toFile()));
             awaitAnswer(anvil);
             return anvil;
         } catch (IOException e) {
@@ -168,7 +168,8 @@ public final class AnvilBench {
             } catch (StartFailed notYet) {
                 if (System.nanoTime() > end || !anvil.isAlive()) {
                     stop(anvil);
-                    throw new StartFailed("anvil does not answer; its output is in " + folder.resolve("anvil.log"));
+                    throw new StartFailed(
+                            "anvil does not answer; its output is in " + directoryPath.resolve("anvil.log"));
                 }
                 stopper.pause(POLL_MILLIS);
             }

@@ -24,7 +24,7 @@ public final class MemoryBench {
     private static final long MIB = 1 << 20;
 
     private final Plan plan;
-    private final Path folder;
+    private final Path directory;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
 
@@ -34,10 +34,10 @@ public final class MemoryBench {
      */
     public record Plan(int peers, Duration idle, int transactions) {}
 
-    /** @param folder directory for the data of all peers; not deleted */
-    public MemoryBench(Plan plan, Path folder, Consumer<String> progress) {
+    /** @param directory directory for the data of all peers; not deleted */
+    public MemoryBench(Plan plan, Path directory, Consumer<String> progress) {
         this.plan = plan;
-        this.folder = folder;
+        this.directory = directory;
         this.progress = new DistinctMessages(progress);
     }
 
@@ -47,7 +47,7 @@ public final class MemoryBench {
 
     public Result run() {
         return BenchNetwork.measure(
-                LocalNetwork.builder(folder)
+                LocalNetwork.builder(directory)
                         .peers(plan.peers())
                         .accounts(ACCOUNTS)
                         .slot(SLOT),

@@ -62,7 +62,7 @@ public final class PropagationBench {
     private static final double FULL = 0.9;
 
     private final Load load;
-    private final Path folder;
+    private final Path directory;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
     /** By the id of a payment or block: when each peer reported it. */
@@ -84,10 +84,10 @@ public final class PropagationBench {
     public record Load(
             int peers, int payments, int blockPayments, int blocks, int warmUpSlots, Optional<Duration> slot) {}
 
-    /** @param folder directory for the data of all peers; not deleted */
-    public PropagationBench(Load load, Path folder, Consumer<String> progress) {
+    /** @param directory directory for the data of all peers; not deleted */
+    public PropagationBench(Load load, Path directory, Consumer<String> progress) {
         this.load = load;
-        this.folder = folder;
+        this.directory = directory;
         this.progress = new DistinctMessages(progress);
     }
 
@@ -108,7 +108,7 @@ public final class PropagationBench {
         double checksPerSecond = new SignatureBench(Duration.ofMillis(200), 5)
                 .rawPerSecond(Runtime.getRuntime().availableProcessors());
         long slotMillis = load.slot().map(Duration::toMillis).orElseGet(() -> slotMillis(load, checksPerSecond));
-        LocalNetworkBuilder settings = LocalNetwork.builder(folder)
+        LocalNetworkBuilder settings = LocalNetwork.builder(directory)
                 .peers(load.peers())
                 .accounts(ACCOUNTS)
                 .slot(Duration.ofMillis(slotMillis));

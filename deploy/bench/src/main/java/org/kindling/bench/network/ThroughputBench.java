@@ -45,7 +45,7 @@ public final class ThroughputBench {
     private static final double WARM_UP = 0.25;
 
     private final Load load;
-    private final Path folder;
+    private final Path directory;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
     private final AtomicInteger accepted = new AtomicInteger();
@@ -54,10 +54,10 @@ public final class ThroughputBench {
     /** @param ratePerSecond payments offered per second; 0 for as many as the peers accept */
     public record Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot) {}
 
-    /** @param folder directory for the data of all peers; not deleted */
-    public ThroughputBench(Load load, Path folder, Consumer<String> progress) {
+    /** @param directory directory for the data of all peers; not deleted */
+    public ThroughputBench(Load load, Path directory, Consumer<String> progress) {
         this.load = load;
-        this.folder = folder;
+        this.directory = directory;
         this.progress = new DistinctMessages(progress);
     }
 
@@ -108,7 +108,7 @@ public final class ThroughputBench {
     public Result run() {
         double raw = new SignatureBench(Duration.ofMillis(500), 5)
                 .rawPerSecond(Runtime.getRuntime().availableProcessors());
-        LocalNetworkBuilder settings = LocalNetwork.builder(folder)
+        LocalNetworkBuilder settings = LocalNetwork.builder(directory)
                 .peers(load.peers())
                 .accounts(load.accounts())
                 .slot(load.slot());

@@ -59,10 +59,10 @@ public final class TrackerBench {
     /**
      * Writes the whitelist of the announced swarms, readable by every user, for trackers that serve only listed swarms.
      */
-    public static void writeWhitelist(Path folder) throws IOException {
-        Path file = Files.write(folder.resolve(TrackerSubject.WHITELIST), new AnnounceLoad().whitelist());
+    public static void writeWhitelist(Path directory) throws IOException {
+        Path file = Files.write(directory.resolve(TrackerSubject.WHITELIST), new AnnounceLoad().whitelist());
         FileAccess.set(file, "rw-r--r--");
-        FileAccess.set(folder, "rwxr-xr-x");
+        FileAccess.set(directory, "rwxr-xr-x");
     }
 
     /** @param trackers by the name of the tracker, then of the load or {@code memory}, then of the figure */

@@ -43,9 +43,9 @@ public final class TrackerSubject {
     /**
      * Kindling's tracker, started by the launcher; without a launcher, by a JVM like this one.
      *
-     * @param folder directory for its log
+     * @param directoryPath directory for its log
      */
-    public static TrackerSubject kindling(Path folder) {
+    public static TrackerSubject kindling(Path directoryPath) {
         List<String> command = new ArrayList<>();
         String launcher = System.getProperty(LAUNCHER);
         if (launcher == null) {
@@ -55,7 +55,7 @@ public final class TrackerSubject {
         } else {
             command.add(launcher);
         }
-        return program("kindling", folder, port -> {
+        return program("kindling", directoryPath, port -> {
             List<String> line = new ArrayList<>(command);
             line.addAll(List.of("tracker", "--listen", LOOPBACK + ":" + port));
             return line;
@@ -66,25 +66,36 @@ public final class TrackerSubject {
      * Debian's opentracker, if it is installed.
      *
      * @param nameOrPath a path, or a name to look up on the PATH
-     * @param folder contains the file {@link #WHITELIST}; opentracker changes its root to this directory if root starts
+     * @param directoryPath contains the file {@link #WHITELIST}; opentracker changes its root to this directory if root
+     *     starts
      * it
      */
-    public static Optional<TrackerSubject> opentracker(String nameOrPath, Path folder) {
+    public static Optional<TrackerSubject> opentracker(String nameOrPath, Path directoryPath) {
         return findProgram(nameOrPath)
-                .map(path -> program("opentracker", folder, port -> {
+                .map(path -> program("opentracker", directoryPath, port -> {
                     String number = Integer.toString(port);
                     return List.of(
-                            path, "-i", LOOPBACK, "-p", number, "-P", number, "-d", folder.toString(), "-w", WHITELIST);
+                            path,
+                            "-i",
+                            LOOPBACK,
+                            "-p",
+                            number,
+                            "-P",
+                            number,
+                            "-d",
+                            directoryPath.toString(),
+                            "-w",
+                            WHITELIST);
                 }));
     }
 
     /** npm's bittorrent-tracker, if it is installed. */
-    public static Optional<TrackerSubject> bittorrentTracker(String nameOrPath, Path folder) {
+    public static Optional<TrackerSubject> bittorrentTracker(String nameOrPath, Path directoryPath) {
         String host = "-hostname=" + LOOPBACK;
         return findProgram(nameOrPath)
                 .map(path -> program(
                         "bittorrent-tracker",
-                        folder,
+                        directoryPath,
                         port -> List.of(
                                 path,
                                 "--http",
@@ -114,16 +125,16 @@ public final class TrackerSubject {
         return starter.start();
     }
 
-    private static TrackerSubject program(String name, Path folder, Command command) {
-        return new TrackerSubject(name, () -> start(name, folder, command));
+    private static TrackerSubject program(String name, Path directoryPath, Command command) {
+        return new TrackerSubject(name, () -> start(name, directoryPath, command));
     }
 
     /** Starts the program and waits until it accepts connections. */
-    private static TrackerServer start(String name, Path folder, Command command) throws IOException {
+    private static TrackerServer start(String name, Path directoryPath, Command command) throws IOException {
         int port = freePort();
-        Path log = folder.resolve(name + ".log");
+        Path log = directoryPath.resolve(name + ".log");
         Process process = Leftovers.start(new ProcessBuilder(command.at(port))
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile()));
         TrackerServer server = TrackerServer.of(process, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -147,9 +158,9 @@ public final class TrackerSubject {
             Path path = Path.of(nameOrPath).toAbsolutePath();
             return Optional.of(path.toString()).filter(there -> Files.isExecutable(path));
         }
-        String folders = Optional.ofNullable(System.getenv("PATH")).orElse("");
-        for (String folder : folders.split(File.pathSeparator, -1)) {
-            Path program = Path.of(folder, nameOrPath);
+        String directories = Optional.ofNullable(System.getenv("PATH")).orElse("");
+        for (String directoryPath : directories.split(File.pathSeparator, -1)) {
+            Path program = Path.of(directoryPath, nameOrPath);
             if (Files.isExecutable(program)) {
                 return Optional.of(program.toString());
             }

@@ -11,7 +11,7 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.FigureTable;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -127,12 +127,12 @@ public final class BenchCommand {
                             description = "Number of peers that have the chain (default: ${DEFAULT-VALUE}).")
                     int sources,
             @Mixin Printer printer) {
-        Path folder = Folders.temporary("bench");
+        Path directory = Directories.temporary("bench");
         try {
             SyncBench.Result result = new SyncBench(
                             positive(transactions, "--transactions"),
                             positive(sources, "--sources"),
-                            folder,
+                            directory,
                             printer::message)
                     .run();
             print(printer, result);
@@ -140,7 +140,7 @@ public final class BenchCommand {
         } catch (IOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
         } finally {
-            Folders.delete(folder);
+            Directories.delete(directory);
         }
     }
 

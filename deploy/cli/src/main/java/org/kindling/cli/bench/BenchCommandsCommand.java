@@ -9,7 +9,7 @@ import org.kindling.bench.CommandBench;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,13 +47,13 @@ final class BenchCommandsCommand implements Runnable {
     public void run() {
         int count = BenchCommand.positive(runs, "--runs");
         Path script = launcher == null ? ownLauncher() : launcher;
-        Path directory = Folders.temporary("bench");
+        Path directory = Directories.temporary("bench");
         try {
             print(new CommandBench(script, count, directory, printer::message).run());
         } catch (IOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted: " + e.getMessage(), e);
         } finally {
-            Folders.delete(directory);
+            Directories.delete(directory);
         }
     }
 

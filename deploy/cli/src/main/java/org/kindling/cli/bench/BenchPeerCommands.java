@@ -16,7 +16,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,9 +27,9 @@ final class BenchPeerCommands {
     private BenchPeerCommands() {}
 
     private static void run(Printer printer, Function<Path, Callable<Record>> bench) {
-        Path folder = Folders.temporary("bench");
+        Path directory = Directories.temporary("bench");
         try {
-            BenchCommand.print(printer, bench.apply(folder).call());
+            BenchCommand.print(printer, bench.apply(directory).call());
         } catch (IOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
         } catch (RuntimeException bug) {
@@ -37,7 +37,7 @@ final class BenchPeerCommands {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         } finally {
-            Folders.delete(folder);
+            Directories.delete(directory);
         }
     }
 
@@ -106,7 +106,7 @@ final class BenchPeerCommands {
                     BenchCommand.positive(blocks, "--blocks"),
                     BenchCommand.positive(warmUpSlots, "--warm-up-slots"),
                     Optional.ofNullable(slot).map(StakeOption::slot));
-            BenchPeerCommands.run(printer, folder -> new PropagationBench(load, folder, printer::message)::run);
+            BenchPeerCommands.run(printer, directory -> new PropagationBench(load, directory, printer::message)::run);
         }
     }
 
@@ -142,7 +142,8 @@ final class BenchPeerCommands {
         public void run() {
             int count = BenchCommand.positive(transactions, "--transactions");
             int most = BenchCommand.positive(accounts, "--accounts");
-            BenchPeerCommands.run(printer, folder -> new StorageBench(count, most, folder, printer::message)::run);
+            BenchPeerCommands.run(
+                    printer, directory -> new StorageBench(count, most, directory, printer::message)::run);
         }
     }
 
@@ -178,7 +179,8 @@ final class BenchPeerCommands {
         public void run() {
             int count = BenchCommand.positive(transactions, "--transactions");
             int times = BenchCommand.positive(starts, "--starts");
-            BenchPeerCommands.run(printer, folder -> new StartupBench(count, times, folder, printer::message)::run);
+            BenchPeerCommands.run(
+                    printer, directory -> new StartupBench(count, times, directory, printer::message)::run);
         }
     }
 
@@ -214,7 +216,7 @@ final class BenchPeerCommands {
         public void run() {
             int count = BenchCommand.positive(slots, "--slots");
             int times = BenchCommand.positive(starts, "--starts");
-            BenchPeerCommands.run(printer, folder -> new StallBench(count, times, folder, printer::message)::run);
+            BenchPeerCommands.run(printer, directory -> new StallBench(count, times, directory, printer::message)::run);
         }
     }
 
@@ -259,7 +261,7 @@ final class BenchPeerCommands {
                     BenchCommand.positive(peers, "--peers"),
                     Durations.positive("--idle", idle),
                     BenchCommand.positive(transactions, "--transactions"));
-            BenchPeerCommands.run(printer, folder -> new MemoryBench(plan, folder, printer::message)::run);
+            BenchPeerCommands.run(printer, directory -> new MemoryBench(plan, directory, printer::message)::run);
         }
     }
 }

@@ -10,7 +10,7 @@ import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -107,17 +107,17 @@ final class BenchThroughputCommand implements Runnable {
                 BenchCommand.positive(transactions, "--transactions"),
                 rate == 0 ? 0 : BenchCommand.positive(rate, "--rate"),
                 StakeOption.slot(slot));
-        Path folder = Folders.temporary("bench");
+        Path directory = Directories.temporary("bench");
         try {
             Optional<AnvilBench.Result> rival = against == null
                     ? Optional.empty()
-                    : Optional.of(new AnvilBench(anvil, accounts, transactions, folder, printer::message).run());
-            ThroughputBench.Result result = new ThroughputBench(load, folder, printer::message).run();
+                    : Optional.of(new AnvilBench(anvil, accounts, transactions, directory, printer::message).run());
+            ThroughputBench.Result result = new ThroughputBench(load, directory, printer::message).run();
             BenchCommand.print(printer, new Compared(result, rival));
         } catch (StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
         } finally {
-            Folders.delete(folder);
+            Directories.delete(directory);
         }
     }
 }

@@ -14,7 +14,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,15 +89,15 @@ final class BenchTrackerCommand implements Runnable {
 
     @Override
     public void run() {
-        Path folder = Folders.temporary("bench");
+        Path directory = Directories.temporary("bench");
         try {
-            List<TrackerSubject> subjects = against == null ? installed(folder, printer) : List.of(running(against));
+            List<TrackerSubject> subjects = against == null ? installed(directory, printer) : List.of(running(against));
             TrackerBench.Result result = new TrackerBench(plan(), printer::message).run(subjects);
             BenchCommand.print(printer, result);
         } catch (IOException | UncheckedIOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
         } finally {
-            Folders.delete(folder);
+            Directories.delete(directory);
         }
     }
 
@@ -114,13 +114,13 @@ final class BenchTrackerCommand implements Runnable {
                 against == null ? registered : 0);
     }
 
-    private List<TrackerSubject> installed(Path folder, Printer printer) throws IOException {
-        TrackerBench.writeWhitelist(folder);
+    private List<TrackerSubject> installed(Path directory, Printer printer) throws IOException {
+        TrackerBench.writeWhitelist(directory);
         List<TrackerSubject> subjects = new ArrayList<>();
-        subjects.add(TrackerSubject.kindling(folder));
-        TrackerSubject.opentracker(opentracker, folder)
+        subjects.add(TrackerSubject.kindling(directory));
+        TrackerSubject.opentracker(opentracker, directory)
                 .ifPresentOrElse(subjects::add, () -> printer.message(missing("opentracker", "--opentracker")));
-        TrackerSubject.bittorrentTracker(bittorrentTracker, folder)
+        TrackerSubject.bittorrentTracker(bittorrentTracker, directory)
                 .ifPresentOrElse(
                         subjects::add, () -> printer.message(missing("bittorrent-tracker", "--bittorrent-tracker")));
         return subjects;

@@ -28,7 +28,7 @@ public final class ManPagesCommand implements Runnable {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "DIR", description = "Directory for the pages.")
-    private Path folder;
+    private Path directory;
 
     @Mixin
     private OverwriteOption overwrite;
@@ -36,16 +36,17 @@ public final class ManPagesCommand implements Runnable {
     @Override
     public void run() {
         CommandLine root = spec.root().commandLine();
-        try (Draft draft = Draft.in(folder)) {
+        try (Draft draft = Draft.in(directory)) {
             write(root, String.join(" ", root.getCommandSpec().version()), draft);
             overwrite.publish(draft);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "cannot write to '" + folder + "': " + FileFailure.reason(e), e);
+            throw new CommandFailed(
+                    ExitCode.FAILED, "cannot write to '" + directory + "': " + FileFailure.reason(e), e);
         }
     }
 
     private void write(CommandLine command, String version, Draft draft) throws IOException {
-        Path page = folder.resolve(ManPage.name(command.getCommandSpec()) + ".1");
+        Path page = directory.resolve(ManPage.name(command.getCommandSpec()) + ".1");
         overwrite.requireWritable(page);
         Files.writeString(draft.of(page), ManPage.of(command, version));
         for (CommandLine subcommand : command.getSubcommands().values()) {

@@ -14,7 +14,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.FileFailure;
-import org.kindling.files.ScratchFolder;
+import org.kindling.files.ScratchDirectory;
 import org.kindling.localnet.process.ClassArchives;
 import org.kindling.localnet.process.NativeCode;
 import picocli.CommandLine.Command;
@@ -64,8 +64,8 @@ public final class ShareClassesCommand implements Runnable {
                 Files.createFile(archives.nativeMark());
             }
             // Not in the system's temporary directory, so that the archives can be moved.
-            try (ScratchFolder folder = ScratchFolder.in(home, "training")) {
-                Training training = new Training(Path.of(property(LAUNCHER)), folder.path());
+            try (ScratchDirectory directory = ScratchDirectory.in(home, "training")) {
+                Training training = new Training(Path.of(property(LAUNCHER)), directory.path());
                 Training.Lists lists = training.run();
                 create(training, "tracker", List.of(lists.tracker()), archives.tracker());
                 create(training, "peer", lists.peers(), archives.peer());
@@ -89,12 +89,12 @@ public final class ShareClassesCommand implements Runnable {
                     .map(line -> NUMBER.matcher(line).replaceFirst(""))
                     .forEach(classes::add);
         }
-        Path folder = training.folder();
-        Files.write(folder.resolve(LIST), classes);
+        Path directory = training.directory();
+        Files.write(directory.resolve(LIST), classes);
         training.runToItsEnd(
                 command,
                 List.of("-Xshare:dump", "-XX:SharedClassListFile=" + LIST, "-XX:SharedArchiveFile=" + NEW_ARCHIVE));
-        Files.move(folder.resolve(NEW_ARCHIVE), archive, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(directory.resolve(NEW_ARCHIVE), archive, StandardCopyOption.ATOMIC_MOVE);
         new Printer(spec).line("created " + archive);
     }
 

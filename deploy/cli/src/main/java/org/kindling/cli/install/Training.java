@@ -38,28 +38,29 @@ final class Training {
     record Lists(Path tracker, List<Path> peers, List<Path> shortCommands) {}
 
     private final Path launcher;
-    private final Path folder;
+    private final Path directoryPath;
 
     /**
-     * @param folder working directory; paths in JVM options are relative to it, because the launcher splits these at
+     * @param directoryPath working directory; paths in JVM options are relative to it, because the launcher splits
+     *     these at
      * blanks
      */
-    Training(Path launcher, Path folder) {
+    Training(Path launcher, Path directoryPath) {
         this.launcher = launcher;
-        this.folder = folder;
+        this.directoryPath = directoryPath;
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directoryPath;
     }
 
     Lists run() throws IOException {
         List<KeyPair> validators = StakeNetwork.freshKeys(1);
-        NetworkFiles.write(folder, StakeNetwork.development(NETWORK, validators, SLOT_MILLIS, 1));
-        StakeNetwork.writeKeys(folder, validators);
-        String validator = StakeNetwork.keyFile(folder, 1).toString();
+        NetworkFiles.write(directoryPath, StakeNetwork.development(NETWORK, validators, SLOT_MILLIS, 1));
+        StakeNetwork.writeKeys(directoryPath, validators);
+        String validator = StakeNetwork.keyFile(directoryPath, 1).toString();
         KeyPair payer = DevKeys.key(NETWORK, 0);
-        WalletFile.create(folder.resolve(WALLET), payer);
+        WalletFile.create(directoryPath.resolve(WALLET), payer);
         Map<String, String> commands = shortCommands(Address.of(payer.publicKey()));
 
         Process tracker = recording(Redirect.PIPE, "tracker", "tracker", "--listen", "127.0.0.1:0");
@@ -156,7 +157,7 @@ final class Training {
     }
 
     private Path list(String name) {
-        return folder.resolve(name + ".classes");
+        return directoryPath.resolve(name + ".classes");
     }
 
     /** Starts the launcher without the user's settings, so that it cannot change the user's data. */
@@ -164,7 +165,7 @@ final class Training {
         List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directoryPath.toFile())
                 .redirectOutput(output)
                 .redirectError(Redirect.DISCARD);
         builder.environment().keySet().removeIf(name -> name.startsWith("KINDLING_"));

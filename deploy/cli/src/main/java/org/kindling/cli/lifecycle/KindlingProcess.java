@@ -24,8 +24,8 @@ public record KindlingProcess(ProcessHandle handle, String command) {
      * <p>Rationale: the number in the lock may be that of a container or of another machine, and mean an unrelated
      * process here.
      */
-    public static Optional<KindlingProcess> holding(Path folder) {
-        Path lock = folder.resolve("lock");
+    public static Optional<KindlingProcess> holding(Path directory) {
+        Path lock = directory.resolve("lock");
         try {
             if (Files.size(lock) > PID_DIGITS_MAX) {
                 return Optional.empty();

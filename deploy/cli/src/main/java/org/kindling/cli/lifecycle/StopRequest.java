@@ -12,13 +12,13 @@ import org.kindling.localnet.process.Stopper;
  * <p>Rationale: Windows has no SIGTERM, and a signal does not reach into a container. The right to write the directory
  * is the right to stop its process.
  *
- * @param folder the locked directory
+ * @param directory the locked directory
  */
-public record StopRequest(Path folder) {
+public record StopRequest(Path directory) {
     private static final long POLL_MILLIS = 500;
 
     private Path file() {
-        return folder.resolve("stop.request");
+        return directory.resolve("stop.request");
     }
 
     /** Must be repeated until the process ends, because one that is still starting discards it. */

@@ -31,7 +31,7 @@ import org.kindling.localnet.compare.PngDrawing;
 import org.kindling.localnet.compare.RealRun;
 import org.kindling.localnet.compare.ReportFiles;
 import org.kindling.localnet.compare.Summary;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.compare.Comparison;
@@ -197,7 +197,7 @@ public final class CompareCommand implements Runnable {
 
     private List<Path> write(ReportFiles report) {
         try (Draft draft = Draft.in(out)) {
-            List<String> written = report.write(draft.folder());
+            List<String> written = report.write(draft.directory());
             overwrite.publish(draft);
             for (String name : ReportFiles.NAMES) {
                 if (!written.contains(name)) {
@@ -234,8 +234,8 @@ public final class CompareCommand implements Runnable {
                 .run(
                         (done, all, share) -> printer.message(done + " of " + Summary.counted(all, "simulated run")),
                         stopper::isStopped);
-        Path folder = Folders.temporary("calibration");
-        try (LocalNetwork network = LocalNetwork.builder(folder)
+        Path directory = Directories.temporary("calibration");
+        try (LocalNetwork network = LocalNetwork.builder(directory)
                 .name("calibration")
                 .peers(peers)
                 .accounts(peers)
@@ -257,7 +257,7 @@ public final class CompareCommand implements Runnable {
         } catch (StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } finally {
-            Folders.delete(folder);
+            Directories.delete(directory);
         }
     }
 

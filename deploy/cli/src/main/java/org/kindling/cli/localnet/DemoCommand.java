@@ -17,7 +17,7 @@ import org.kindling.localnet.LocalNetworkBuilder;
 import org.kindling.localnet.demo.DemoOutput;
 import org.kindling.localnet.demo.DemoResult;
 import org.kindling.localnet.demo.Demonstration;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.MachineShare;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
@@ -120,8 +120,8 @@ public final class DemoCommand implements Callable<Integer> {
         Duration time = Durations.positive("--duration", duration);
         consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, StakeOption.FLAGS);
         long slotMillis = consensus.isStake() ? slot.millis(peers, INTERVAL_MILLIS) : INTERVAL_MILLIS;
-        Path folder = isKept ? Folders.kept("demo") : Folders.temporary("demo");
-        LocalNetworkBuilder builder = LocalNetwork.builder(folder)
+        Path directory = isKept ? Directories.kept("demo") : Directories.temporary("demo");
+        LocalNetworkBuilder builder = LocalNetwork.builder(directory)
                 .name(NAME)
                 .peers(peers)
                 .accounts(Demonstration.ACCOUNTS)
@@ -134,7 +134,7 @@ public final class DemoCommand implements Callable<Integer> {
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
         try (LocalNetwork network = (consensus.isStake() ? builder : builder.spec(onWork())).build()) {
-            printPlan(demoOutput, network, folder);
+            printPlan(demoOutput, network, directory);
             Demonstration demonstration = new Demonstration(network, time, seed, demoOutput, stopper);
             DemoResult demoResult = demonstration.run();
             printResult(demoOutput, demoResult);
@@ -150,7 +150,7 @@ public final class DemoCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.FAILED, "the demonstration broke off: " + e.getMessage(), e);
         } finally {
             if (!isKept) {
-                Folders.delete(folder);
+                Directories.delete(directory);
             }
         }
     }
@@ -176,19 +176,19 @@ public final class DemoCommand implements Callable<Integer> {
                 .withMining(new Limits.Mining(each, standard.sliceMillis(), standard.templateMillis()));
     }
 
-    private void printPlan(DemoOutput demoOutput, LocalNetwork local, Path folder) {
+    private void printPlan(DemoOutput demoOutput, LocalNetwork local, Path directory) {
         NetworkSpec network = local.spec();
         demoOutput.plain("Kindling demonstration: " + peers + " peers, " + duration + ", seed " + seed + ", "
                 + mode.shortName());
         demoOutput.plain("  network       " + network.id().hex());
         demoOutput.plain("  blocks        one every " + network.blockIntervalMillis() / 1_000.0 + " s");
-        demoOutput.plain("  data          " + folder + (isKept ? "" : " (removed at the end)"));
+        demoOutput.plain("  data          " + directory + (isKept ? "" : " (removed at the end)"));
         for (int i = 0; i < Demonstration.ACCOUNTS; i++) {
             KeyPair account = local.wallet(i).key();
             String address = Address.of(account.publicKey()).text(network.addressPrefix());
             String wallet = "";
             if (isKept) {
-                Path file = NetworkDirectory.wallet(folder, i);
+                Path file = NetworkDirectory.wallet(directory, i);
                 WalletFile.create(file, account);
                 wallet = "  " + file;
             }

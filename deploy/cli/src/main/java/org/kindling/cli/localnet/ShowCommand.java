@@ -12,7 +12,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.process.Await;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.show.NetworkPage;
 import org.kindling.peer.lab.compare.Design;
@@ -83,12 +83,12 @@ public final class ShowCommand implements Runnable {
                 .mapToInt(design -> design == Design.CLIENT_SERVER ? 1 : peers)
                 .sum();
         Duration interval = Duration.ofMillis(slot.millis(peerCount, SLOT_MILLIS_MIN));
-        Path folder = Folders.temporary("show");
+        Path directory = Directories.temporary("show");
         Facilities facilities = Facilities.open();
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
         try (NetworkPage page = NetworkPage.of(
-                new NetworkPage.Plan(designs, peers, interval, folder),
+                new NetworkPage.Plan(designs, peers, interval, directory),
                 new NetworkPage.Site(at.host(), at.port(), isOpenToOthers),
                 facilities,
                 stopper)) {
@@ -100,7 +100,7 @@ public final class ShowCommand implements Runnable {
             ShutdownSignal.await();
         } finally {
             Await.result(facilities.close(), "the event loops did not stop");
-            Folders.delete(folder);
+            Directories.delete(directory);
         }
     }
 

@@ -30,12 +30,12 @@ public final class SlotOption {
     }
 
     /** Rejects a slot length that differs from that of the existing network. */
-    public void requireSame(NetworkSpec existing, Path folder) {
+    public void requireSame(NetworkSpec existing, Path directory) {
         Duration length = Duration.ofMillis(existing.voting().slotMillis());
         if (slot != null && !StakeOption.slot(slot).equals(length)) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "the network in '" + folder + "' has slots of " + format(length)
+                    "the network in '" + directory + "' has slots of " + format(length)
                             + ", which cannot be changed; leave out --slot, or choose another directory");
         }
     }

@@ -24,8 +24,8 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
-import org.kindling.files.FolderLock;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalTracker;
 import org.kindling.localnet.process.StartFailed;
@@ -105,8 +105,8 @@ public final class UpCommand implements Runnable {
         if (peers < 1 || peers > 200) {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 1 to 200");
         }
-        if (FolderLock.isHeldElsewhere(lockFolder(data))
-                || FolderLock.isHeldElsewhere(NetworkDirectory.peer(data, 0))) {
+        if (DirectoryLock.isHeldElsewhere(lockDirectory(data))
+                || DirectoryLock.isHeldElsewhere(NetworkDirectory.peer(data, 0))) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "the network in '" + data
@@ -117,8 +117,8 @@ public final class UpCommand implements Runnable {
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
         try {
-            Path own = Files.createDirectories(lockFolder(data));
-            FolderLock lock = FolderLock.take(own, "network", () -> {});
+            Path own = Files.createDirectories(lockDirectory(data));
+            DirectoryLock lock = DirectoryLock.take(own, "network", () -> {});
             Stopper watch = new StopRequest(own).watch(() -> {
                 ShutdownSignal.stop();
                 stopper.stop();
@@ -128,7 +128,7 @@ public final class UpCommand implements Runnable {
             } finally {
                 watch.stop();
             }
-        } catch (FolderLock.InUse e) {
+        } catch (DirectoryLock.InUse e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + FileFailure.reason(e), e);
@@ -136,12 +136,12 @@ public final class UpCommand implements Runnable {
     }
 
     /** The directory that is locked while the network runs, also if none of its peers does. */
-    public static Path lockFolder(Path data) {
+    public static Path lockDirectory(Path data) {
         return data.resolve(".up");
     }
 
     /** The data directories of the peers of a network. */
-    public static List<Path> peerFolders(Path data) {
+    public static List<Path> peerDirectories(Path data) {
         return Stream.iterate(0, number -> number + 1)
                 .map(number -> NetworkDirectory.peer(data, number))
                 .takeWhile(Files::exists)
@@ -179,7 +179,7 @@ public final class UpCommand implements Runnable {
 
     /** The number of peers with a directory; empty for a new network. */
     private OptionalInt existingPeers() {
-        int count = peerFolders(data).size();
+        int count = peerDirectories(data).size();
         return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
     }
 
@@ -220,10 +220,10 @@ public final class UpCommand implements Runnable {
         }
         String name = last.toString().replaceAll("[^a-zA-Z0-9-]", "-");
         String cut = name.substring(0, Math.min(32, name.length()));
-        NewFile.writeAll(data, NetworkFiles.SPEC_FILE, folder -> {
-            NetworkFiles.write(folder, consensus.isStake() ? onStake(cut, folder) : onWork(cut));
+        NewFile.writeAll(data, NetworkFiles.SPEC_FILE, directoryPath -> {
+            NetworkFiles.write(directoryPath, consensus.isStake() ? onStake(cut, directoryPath) : onWork(cut));
             for (int i = 0; i < DEV_ACCOUNTS; i++) {
-                WalletFile.create(NetworkDirectory.wallet(folder, i), DevKeys.key(cut, i));
+                WalletFile.create(NetworkDirectory.wallet(directoryPath, i), DevKeys.key(cut, i));
             }
         });
         return NetworkFiles.read(data);
@@ -240,9 +240,9 @@ public final class UpCommand implements Runnable {
         }
     }
 
-    private NetworkSpec onStake(String name, Path keyFolder) {
+    private NetworkSpec onStake(String name, Path keyDirectory) {
         List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, StakeNetwork.VALIDATORS_MAX));
-        StakeNetwork.writeKeys(keyFolder, validators);
+        StakeNetwork.writeKeys(keyDirectory, validators);
         return StakeNetwork.development(name, validators, slot.millis(peers, INTERVAL_MILLIS), DEV_ACCOUNTS);
     }
 

@@ -70,7 +70,7 @@ final class InvitationOutput {
         if (save != null) {
             NewFile.write(save, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
         }
-        peer.folder().map(InvitationRecords::in).ifPresent(records -> record(invitation, records, printer));
+        peer.directory().map(InvitationRecords::in).ifPresent(records -> record(invitation, records, printer));
         if (printer.isJson()) {
             Optional<Answer<ForecastAnswer>> forecast =
                     prediction.map(known -> known.answer().without(List.of("objection", "canBeForced")));

@@ -104,10 +104,10 @@ final class InviteCreateCommand implements Runnable {
     public void run() {
         output.check(printer);
         Duration lifetime = Durations.positive("--expires", expires);
-        Path folder = peer.requireFolder("an invitation contains rules from the data directory of the peer");
-        NetworkSpec spec = SpecFile.read(folder)
+        Path directory = peer.requireDirectory("an invitation contains rules from the data directory of the peer");
+        NetworkSpec spec = SpecFile.read(directory)
                 .orElseThrow(
-                        () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + folder + "' is damaged"));
+                        () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));
         KeyPair invitation = KeyPair.generate(new SecureRandom());
         Grant.Content content = content(spec, invitation, lifetime);
         Grant grant = new Grant(content, admin.approvals(List.of(), peer, content::sign));

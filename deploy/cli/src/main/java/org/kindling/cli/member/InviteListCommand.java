@@ -66,7 +66,7 @@ final class InviteListCommand implements Runnable {
                 List.of("key", "role", "state", "used", "expires", "name"),
                 listed.stream().map(invitation -> row(roster, invitation)).toList());
         printer.message("times run only while blocks are made; unused invitations are listed only if they were created"
-                + " or approved with " + (peer.folder().isPresent() ? "this data directory" : "--data DIR"));
+                + " or approved with " + (peer.directory().isPresent() ? "this data directory" : "--data DIR"));
     }
 
     private static Listed json(Roster roster, KnownInvitation invitation) {

@@ -198,7 +198,7 @@ final class MemberDecision {
     /** States the effect, and fails if there is an objection that {@code --force} does not override. */
     private void check(Roster roster, Prediction prediction, MemberChange.Content content) {
         String options = admin.asTyped()
-                + peer.folder().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
+                + peer.directory().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
         Objections objections = new Objections(roster, prediction, options);
         Optional<String> objection = objections.words();
         boolean isPossible = objection.isEmpty() || prediction.canBeForced();

@@ -56,7 +56,7 @@ final class Roster {
     /** Fails in an open network. */
     static Roster of(PeerOption peer, Printer printer) {
         NetworkAnswer network = AdminOption.requireMembers(peer);
-        List<KnownInvitation> recorded = peer.folder()
+        List<KnownInvitation> recorded = peer.directory()
                 .map(InvitationRecords::in)
                 .map(records -> read(records, printer))
                 .orElse(List.of());

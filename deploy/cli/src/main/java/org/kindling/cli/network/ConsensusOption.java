@@ -75,12 +75,12 @@ public final class ConsensusOption {
     }
 
     /** Rejects {@code --consensus} if it differs from that of the existing network. */
-    public void requireKind(NetworkSpec existing, Path folder) {
+    public void requireKind(NetworkSpec existing, Path directory) {
         Consensus kind = Consensus.of(existing);
         if (kind != consensus && command.commandLine().getParseResult().hasMatchedOption(FLAG)) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "the network in '" + folder + "' uses --consensus " + kind.word()
+                    "the network in '" + directory + "' uses --consensus " + kind.word()
                             + ", which cannot be changed; leave out " + FLAG + ", or choose another directory");
         }
     }

@@ -143,7 +143,7 @@ final class NetworkCreateCommand implements Runnable {
         NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
         NetworkSpec network = profile.applyTo(open, keys.admins());
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
-        NewFile.writeAll(out, NetworkFiles.SPEC_FILE, folder -> write(network, keys, folder));
+        NewFile.writeAll(out, NetworkFiles.SPEC_FILE, directory -> write(network, keys, directory));
         Optional<Capsule> invitation = invite.create(network, founder);
         print(network, keys, invitation.map(Capsule::text));
         invitation.flatMap(capsule -> CapsuleArgument.warning(capsule.text())).ifPresent(printer::message);
@@ -175,26 +175,27 @@ final class NetworkCreateCommand implements Runnable {
         return new NetworkSpec.Allocation(Address.of(owner.publicKey()), Amount.of(units));
     }
 
-    private void write(NetworkSpec network, Keys keys, Path folder) {
-        WalletFile.create(folder.resolve(FOUNDER_FILE), keys.founder());
-        StakeNetwork.writeKeys(folder, keys.validators());
+    private void write(NetworkSpec network, Keys keys, Path directory) {
+        WalletFile.create(directory.resolve(FOUNDER_FILE), keys.founder());
+        StakeNetwork.writeKeys(directory, keys.validators());
         for (int i = 0; i < keys.operators().size(); i++) {
             WalletFile.create(
-                    StakeNetwork.operatorFile(folder, i + 1), keys.operators().get(i));
+                    StakeNetwork.operatorFile(directory, i + 1),
+                    keys.operators().get(i));
         }
         for (int i = 1; i < keys.admins().size(); i++) {
             WalletFile.create(
-                    ProfileOption.keyFile(folder, i + 1), keys.admins().get(i));
+                    ProfileOption.keyFile(directory, i + 1), keys.admins().get(i));
         }
         if (profile.hasMembers()) {
             String invitation =
                     profile.foundersInvitation(network, keys.founder()).text() + "\n";
             NewFile.write(
-                    folder.resolve(NetworkFiles.FOUNDERS_FILE),
+                    directory.resolve(NetworkFiles.FOUNDERS_FILE),
                     invitation.getBytes(StandardCharsets.US_ASCII),
                     NewFile.PRIVATE);
         }
-        NetworkFiles.write(folder, network);
+        NetworkFiles.write(directory, network);
     }
 
     private void print(NetworkSpec network, Keys keys, Optional<String> invitation) {

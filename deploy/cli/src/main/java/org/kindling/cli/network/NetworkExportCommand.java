@@ -2,7 +2,7 @@ package org.kindling.cli.network;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -28,14 +28,14 @@ final class NetworkExportCommand implements Runnable {
     private Printer printer;
 
     @Mixin
-    private FolderOption directory;
+    private DirectoryOption directory;
 
     @Parameters(paramLabel = "FILE", description = "New file.")
     private Path file;
 
     @Override
     public void run() {
-        Path data = directory.folder();
+        Path data = directory.directory();
         try {
             Transfer.print(
                     new NetworkExport(data, file).run(new Transfer(printer, "exported")), "exported", file, printer);

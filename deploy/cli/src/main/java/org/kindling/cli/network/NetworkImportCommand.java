@@ -2,7 +2,7 @@ package org.kindling.cli.network;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -33,14 +33,14 @@ final class NetworkImportCommand implements Runnable {
     private Printer printer;
 
     @Mixin
-    private FolderOption directory;
+    private DirectoryOption directory;
 
     @Parameters(paramLabel = "FILE", description = "File that 'network export' wrote.")
     private Path file;
 
     @Override
     public void run() {
-        Path data = directory.folder();
+        Path data = directory.directory();
         try {
             NetworkFile.Summary network = new NetworkImport(file, data).run(new Transfer(printer, "imported"));
             Transfer.print(network, "imported", data, printer);

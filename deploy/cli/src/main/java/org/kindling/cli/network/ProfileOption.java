@@ -103,16 +103,17 @@ final class ProfileOption {
     }
 
     /** Lines about the administrators and their files. */
-    List<String> describe(Path folder, int count) {
+    List<String> describe(Path directory, int count) {
         List<String> lines = new ArrayList<>();
         if (hasMembers()) {
             lines.add("access    " + word() + "; the founder is an administrator and invites members");
         }
         for (int i = 2; i <= count; i++) {
-            lines.add("admin     " + keyFile(folder, i) + "  keep it elsewhere: it can replace a lost administrator");
+            lines.add(
+                    "admin     " + keyFile(directory, i) + "  keep it elsewhere: it can replace a lost administrator");
         }
         if (hasMembers()) {
-            lines.add("peers     " + folder.resolve(NetworkFiles.FOUNDERS_FILE) + "  keep it secret: admits "
+            lines.add("peers     " + directory.resolve(NetworkFiles.FOUNDERS_FILE) + "  keep it secret: admits "
                     + FOUNDING_PEERS + " peers that start with --network, up to block " + FOUNDING_BLOCKS);
         }
         return lines;
@@ -175,7 +176,7 @@ final class ProfileOption {
     }
 
     /** Key file of administrator {@code number}, counted from 2: the founder is the first. */
-    static Path keyFile(Path folder, int number) {
-        return folder.resolve("admin-" + number + ".wallet");
+    static Path keyFile(Path directory, int number) {
+        return directory.resolve("admin-" + number + ".wallet");
     }
 }

@@ -37,8 +37,8 @@ public final class PeerOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description =
-                    "Data directory of the peer; also authorises this command to make changes" + FolderOption.DEFAULT)
+            description = "Data directory of the peer; also authorises this command to make changes"
+                    + DirectoryOption.DEFAULT)
     private @Nullable Path data;
 
     @Option(
@@ -69,12 +69,12 @@ public final class PeerOption {
 
     /** A client for reading, whose errors the caller converts with {@link #failure}. Sends no request yet. */
     public PeerClient client() {
-        Optional<Path> folder = folder();
-        if (folder.isEmpty()) {
+        Optional<Path> directoryPath = directory();
+        if (directoryPath.isEmpty()) {
             return PeerClient.of(url());
         }
-        PeerFolderProbe.rejectFile(folder.get());
-        return PeerClient.of(folder.get());
+        DataDirectoryProbe.rejectFile(directoryPath.get());
+        return PeerClient.of(directoryPath.get());
     }
 
     /**
@@ -85,7 +85,7 @@ public final class PeerOption {
     public PeerClient client(TokenOption token) {
         PeerClient reader = client();
         Optional<String> given = token.token();
-        if (given.isEmpty() && folder().isPresent()) {
+        if (given.isEmpty() && directory().isPresent()) {
             return reader;
         }
         return PeerClient.of(needsToken -> {
@@ -112,7 +112,8 @@ public final class PeerOption {
     public CommandFailed failure(IOException error) {
         boolean isStopped =
                 error.getCause() instanceof ConnectException || error.getCause() instanceof NoSuchFileException;
-        return folder().filter(directory -> isStopped && PeerFolderProbe.hasPeer(directory))
+        return directory()
+                .filter(directory -> isStopped && DataDirectoryProbe.hasPeer(directory))
                 .map(directory -> new CommandFailed(ExitCode.NOT_READY, notRunning(directory), error))
                 .orElseGet(() -> CommandFailed.ofRequest(error));
     }
@@ -122,9 +123,12 @@ public final class PeerOption {
         T run(PeerClient client) throws IOException;
     }
 
-    private static String notRunning(Path folder) {
-        return "the peer in '" + folder + "' is not running; start it: kindling peer --data " + ShellWord.of(folder)
-                + (new StoredOptions(folder).exists() ? "" : " (with --validator, --mine and --tracker as before)");
+    private static String notRunning(Path directoryPath) {
+        return "the peer in '" + directoryPath + "' is not running; start it: kindling peer --data "
+                + ShellWord.of(directoryPath)
+                + (new StoredOptions(directoryPath).exists()
+                        ? ""
+                        : " (with --validator, --mine and --tracker as before)");
     }
 
     private String url() {
@@ -133,7 +137,7 @@ public final class PeerOption {
                     ExitCode.USAGE,
                     "no peer given"
                             + Settings.of(command)
-                                    .defaultFolder()
+                                    .defaultDirectory()
                                     .map(standard -> ", and none has run in the default directory '" + standard + "'")
                                     .orElse("")
                             + "; name its data directory with --data DIR, or its API with --api URL");
@@ -146,17 +150,17 @@ public final class PeerOption {
     }
 
     /** The data directory of the peer, for a command that also reads its files. */
-    public Path requireFolder(String why) {
-        return folder().orElseThrow(() -> new CommandFailed(ExitCode.USAGE, why + "; name it with --data DIR"));
+    public Path requireDirectory(String why) {
+        return directory().orElseThrow(() -> new CommandFailed(ExitCode.USAGE, why + "; name it with --data DIR"));
     }
 
     /** The data directory of the peer; empty if only its API is named. */
-    public Optional<Path> folder() {
+    public Optional<Path> directory() {
         if (isTyped("--data") && isTyped("--api")) {
             throw new CommandFailed(ExitCode.USAGE, "--data and --api both name a peer; leave one of them out");
         }
         if (data == null && api == null) {
-            return Settings.of(command).defaultFolder().filter(PeerFolderProbe::hasPeer);
+            return Settings.of(command).defaultDirectory().filter(DataDirectoryProbe::hasPeer);
         }
         return isTyped("--api") ? Optional.empty() : Optional.ofNullable(data);
     }

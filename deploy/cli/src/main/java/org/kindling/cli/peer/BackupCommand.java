@@ -2,7 +2,7 @@ package org.kindling.cli.peer;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -30,7 +30,7 @@ public final class BackupCommand implements Runnable {
     private Printer printer;
 
     @Mixin
-    private FolderOption directory;
+    private DirectoryOption directory;
 
     @Parameters(paramLabel = "COPY", description = "New directory for the copy.")
     private Path copy;
@@ -41,7 +41,7 @@ public final class BackupCommand implements Runnable {
 
     @Override
     public void run() {
-        Path data = directory.folder();
+        Path data = directory.directory();
         try {
             long bytes = new PeerBackup(data).copyTo(copy, this::report);
             printer.result(new Result(copy, bytes), "copied " + (bytes >> 10) + " KiB to " + copy);

@@ -11,7 +11,7 @@ import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.option.CapsuleArgument;
-import org.kindling.cli.option.FolderOption;
+import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.VerboseOption;
 import org.kindling.cli.settings.Settings;
@@ -21,7 +21,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.files.FolderLock;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.NewerFormat;
 import org.kindling.http.AllowedOrigins;
 import org.kindling.localnet.process.Await;
@@ -79,7 +79,7 @@ public final class PeerCommand implements Runnable {
     private CommandSpec spec;
 
     @Mixin
-    private FolderOption directory;
+    private DirectoryOption directory;
 
     @Option(
             names = "--remember",
@@ -174,7 +174,7 @@ public final class PeerCommand implements Runnable {
     }
 
     private void run(PeerOptions locked) {
-        Path data = locked.folder();
+        Path data = locked.directory();
         StartCheck.requireNetwork(locked).ifPresent(production::requireSupported);
         PeerOptions options = production.unlock(locked);
         ApiAddress apiAddress = apiAddress();
@@ -196,7 +196,7 @@ public final class PeerCommand implements Runnable {
             watch.stop();
         } catch (StartFailed e) {
             ShutdownSignal.started();
-            boolean isRefused = e.getCause() instanceof NewerFormat || FolderLock.isHeldElsewhere(data);
+            boolean isRefused = e.getCause() instanceof NewerFormat || DirectoryLock.isHeldElsewhere(data);
             ExitCode code = isRefused ? ExitCode.REFUSED : ExitCode.FAILED;
             throw new CommandFailed(code, String.valueOf(e.getMessage()), e);
         } finally {
@@ -209,7 +209,7 @@ public final class PeerCommand implements Runnable {
         stored.remember(spec, warning -> printer.message("warning: " + warning));
         printer.message((stored.exists() ? "options stored in '" + stored.file() + "'" : "no options need to be stored")
                 + "; the next start: kindling peer"
-                + (directory.isDefault() ? "" : " --data " + ShellWord.of(stored.folder())));
+                + (directory.isDefault() ? "" : " --data " + ShellWord.of(stored.directory())));
     }
 
     private ApiAddress apiAddress() {
@@ -224,7 +224,7 @@ public final class PeerCommand implements Runnable {
 
     private PeerOptions options() {
         HostPort address = HostPort.parse(listen, "--listen");
-        PeerOptions options = PeerOptions.in(directory.folder())
+        PeerOptions options = PeerOptions.in(directory.directory())
                 .listeningOn(address.host(), address.port())
                 .seeking(seeds.seeds())
                 .serving(service());
@@ -349,7 +349,7 @@ public final class PeerCommand implements Runnable {
             Optional<StatusAnswer.MissingKey> missingKey) {}
 
     private void announce(RunningPeer peer, List<String> trackersOf) {
-        Path data = peer.folder();
+        Path data = peer.directory();
         Printer printer = new Printer(spec);
         Optional<Capsule> capsule = isPrivate(peer) ? Optional.empty() : capsule(peer, printer);
         capsule.flatMap(invitation -> CapsuleArgument.warning(invitation.text()))

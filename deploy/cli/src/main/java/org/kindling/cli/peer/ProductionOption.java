@@ -68,7 +68,7 @@ public final class ProductionOption {
 
     /** Adds the key that identifies the peer, if its file is encrypted. */
     public PeerOptions unlock(PeerOptions locked) {
-        return passphrase.unlock(locked.folder()).map(locked::unlockedWith).orElse(locked);
+        return passphrase.unlock(locked.directory()).map(locked::unlockedWith).orElse(locked);
     }
 
     public PeerOptions addTo(PeerOptions plain, Optional<ValidatorKey> key) {
@@ -131,7 +131,7 @@ public final class ProductionOption {
         }
         throw new CommandFailed(
                 ExitCode.REFUSED,
-                missingHistory(lastFolder(validator).orElse("another directory"), data) + ": going on from here"
+                missingHistory(lastDirectory(validator).orElse("another directory"), data) + ": going on from here"
                         + " would create a second history, and every other peer would report a conflict. Start the"
                         + " latest data directory again, or fetch the blocks from another peer with --join CAPSULE; if"
                         + " no later copy is left anywhere, add --take-over");
@@ -143,9 +143,9 @@ public final class ProductionOption {
                 : "the peer in '" + signer + "' has voted with this key, and '" + data + "' does not know all of it";
     }
 
-    private static Optional<String> lastFolder(Path wallet) {
+    private static Optional<String> lastDirectory(Path wallet) {
         try {
-            return SignerFile.read(Production.signerRecordOf(wallet)).map(SignerFile::folder);
+            return SignerFile.read(Production.signerRecordOf(wallet)).map(SignerFile::directory);
         } catch (IOException e) {
             return Optional.empty();
         }

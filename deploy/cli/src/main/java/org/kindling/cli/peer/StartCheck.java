@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.option.PeerFolderProbe;
+import org.kindling.cli.option.DataDirectoryProbe;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -27,25 +27,25 @@ final class StartCheck {
      * @return the network spec; empty if it must be fetched first
      */
     static Optional<NetworkSpec> requireNetwork(PeerOptions options) {
-        PeerFolderProbe.rejectFile(options.folder());
-        PeerFolderProbe.rejectForbidden(options.folder());
-        rejectNewerFormats(options.folder());
+        DataDirectoryProbe.rejectFile(options.directory());
+        DataDirectoryProbe.rejectForbidden(options.directory());
+        rejectNewerFormats(options.directory());
         List<NetworkId> given = new ArrayList<>();
         options.spec().map(NetworkSpec::id).ifPresent(given::add);
         options.capsule().map(Capsule::network).ifPresent(given::add);
-        boolean hasNetwork = Files.exists(options.folder().resolve(NetworkFiles.SPEC_FILE));
+        boolean hasNetwork = Files.exists(options.directory().resolve(NetworkFiles.SPEC_FILE));
         if (given.isEmpty() && !hasNetwork) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "'" + options.folder()
+                    "'" + options.directory()
                             + "' does not belong to a network yet; name one with --network DIR or --join CAPSULE");
         }
-        Optional<NetworkSpec> storedSpec = hasNetwork ? storedSpec(options.folder()) : Optional.empty();
+        Optional<NetworkSpec> storedSpec = hasNetwork ? storedSpec(options.directory()) : Optional.empty();
         for (NetworkId id : given) {
             if (storedSpec.isPresent() && !storedSpec.get().id().equals(id)) {
                 throw new CommandFailed(
                         ExitCode.REFUSED,
-                        "'" + options.folder() + "' belongs to network '"
+                        "'" + options.directory() + "' belongs to network '"
                                 + storedSpec.get().name() + "' ("
                                 + storedSpec.get().id() + "), not to " + id
                                 + "; choose another data directory");
@@ -55,17 +55,17 @@ final class StartCheck {
     }
 
     /** Empty if the directory cannot be read; the peer then reports the reason when it starts. */
-    private static Optional<NetworkSpec> storedSpec(Path folder) {
-        try (PeerFolder peerFolder = PeerFolder.open(folder, report -> {})) {
-            return peerFolder.networkSpec();
+    private static Optional<NetworkSpec> storedSpec(Path directory) {
+        try (DataDirectory dataDirectory = DataDirectory.open(directory, report -> {})) {
+            return dataDirectory.networkSpec();
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private static void rejectNewerFormats(Path folder) {
+    private static void rejectNewerFormats(Path directory) {
         try {
-            PeerFolder.requireKnownFormats(folder);
+            DataDirectory.requireKnownFormats(directory);
         } catch (NewerFormat e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -59,7 +59,7 @@ public final class Settings implements IDefaultValueProvider {
             "--to",
             "--reference",
             "--payment",
-            "--record",
+            "--inscribe",
             "--notarize",
             "--invite",
             "--nonce",
@@ -130,8 +130,8 @@ public final class Settings implements IDefaultValueProvider {
     }
 
     /** The data directory of a peer if none is named; empty for a user without a home directory. */
-    public Optional<Path> defaultFolder() {
-        return DefaultFolder.of(environment, System.getProperty("os.name", ""));
+    public Optional<Path> defaultDirectory() {
+        return DefaultDirectory.of(environment, System.getProperty("os.name", ""));
     }
 
     @Override
@@ -148,11 +148,11 @@ public final class Settings implements IDefaultValueProvider {
 
     /** The setting of an option of the command that runs. */
     public Optional<Setting> find(OptionSpec option) {
-        return find(option, () -> folder(option.command()));
+        return find(option, () -> directory(option.command()));
     }
 
     /** The setting of an option, for a peer with this data directory. */
-    public Optional<Setting> find(OptionSpec option, Supplier<Optional<Path>> folder) {
+    public Optional<Setting> find(OptionSpec option, Supplier<Optional<Path>> directory) {
         if (!isSettable(option)) {
             return Optional.empty();
         }
@@ -166,7 +166,8 @@ public final class Settings implements IDefaultValueProvider {
         if (setting.isPresent() || !StoredOptions.isStorable(option)) {
             return setting;
         }
-        return folder.get()
+        return directory
+                .get()
                 .map(StoredOptions::new)
                 .flatMap(stored -> find(option, stored.read(), Source.DATA_DIRECTORY, "'" + stored.file() + "'"));
     }
@@ -181,13 +182,13 @@ public final class Settings implements IDefaultValueProvider {
     }
 
     /** The data directory of a command; known as soon as its command line has been read. */
-    private Optional<Path> folder(CommandSpec command) {
+    private Optional<Path> directory(CommandSpec command) {
         OptionSpec data = command.findOption(DATA);
         return data.originalStringValues().stream()
                 .findFirst()
                 .or(() -> find(data).map(Setting::value))
                 .map(Path::of)
-                .or(this::defaultFolder);
+                .or(this::defaultDirectory);
     }
 
     /** Whether the option can be set in the environment and in the settings file. */
@@ -248,7 +249,7 @@ public final class Settings implements IDefaultValueProvider {
                 .forEach(option -> keys(option).forEach(key -> keys.put(key, option)));
         return keys.isEmpty()
                 ? List.of()
-                : folder(command)
+                : directory(command)
                         .map(StoredOptions::new)
                         .map(stored -> warnings(stored.read(), keys, "'" + stored.file() + "'"))
                         .orElse(List.of());

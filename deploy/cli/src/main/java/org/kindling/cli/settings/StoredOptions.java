@@ -21,9 +21,9 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * The options of {@code kindling peer} that a data directory remembers, in a settings file of its own.
  *
- * @param folder the data directory
+ * @param directory the data directory
  */
-public record StoredOptions(Path folder) {
+public record StoredOptions(Path directory) {
     private static final String HEADER =
             "# Options of 'kindling peer' for this directory. 'kindling peer --remember' writes this file again.\n";
 
@@ -31,7 +31,7 @@ public record StoredOptions(Path folder) {
     private static final List<String> NEVER = List.of(Settings.DATA, "--network", "--join", "--json");
 
     public Path file() {
-        return folder.resolve("options.properties");
+        return directory.resolve("options.properties");
     }
 
     public boolean exists() {

@@ -23,9 +23,9 @@ public final class NetworkFiles {
 
     private NetworkFiles() {}
 
-    public static void write(Path folder, NetworkSpec spec) {
+    public static void write(Path directory, NetworkSpec spec) {
         String permissions = spec.membership().isPrivate() ? NewFile.PRIVATE : NewFile.PUBLIC;
-        NewFile.write(folder.resolve(SPEC_FILE), LedgerCodec.encode(spec), permissions);
+        NewFile.write(directory.resolve(SPEC_FILE), LedgerCodec.encode(spec), permissions);
     }
 
     /** The invitation beside the network spec, with which the founders' own peers become members. */

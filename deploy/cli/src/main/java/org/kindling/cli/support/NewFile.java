@@ -22,7 +22,7 @@ public final class NewFile {
 
     /** Writes files to a directory. */
     public interface Content {
-        void writeTo(Path folder) throws IOException;
+        void writeTo(Path directory) throws IOException;
     }
 
     public static void requireAbsent(Path file) {
@@ -53,12 +53,12 @@ public final class NewFile {
      *
      * @param last name of the file that appears last, and so shows after a power cut that all others exist
      */
-    public static void writeAll(Path folder, String last, Content content) {
-        try (Draft draft = Draft.in(folder)) {
-            content.writeTo(draft.folder());
+    public static void writeAll(Path directory, String last, Content content) {
+        try (Draft draft = Draft.in(directory)) {
+            content.writeTo(draft.directory());
             draft.publish(Comparator.comparing(file -> file.endsWith(last)));
         } catch (IOException e) {
-            throw failure(folder, e);
+            throw failure(directory, e);
         }
     }
 

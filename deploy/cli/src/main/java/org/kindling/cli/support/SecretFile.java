@@ -38,9 +38,9 @@ public final class SecretFile {
 
     /** Names the file only if it, or its directory, exists. Rationale: users put the secret itself in its place. */
     public static CommandFailed unreadable(Path file, String option, ExitCode exitCode, IOException failure) {
-        Path folder = file.getParent();
+        Path directory = file.getParent();
         boolean isPath = Files.exists(file)
-                || (folder != null && folder.getFileName() != null && Files.exists(folder))
+                || (directory != null && directory.getFileName() != null && Files.exists(directory))
                 || !(failure instanceof FileSystemException)
                 || failure instanceof AccessDeniedException;
         return isPath

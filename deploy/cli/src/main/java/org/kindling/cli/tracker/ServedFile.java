@@ -36,8 +36,8 @@ final class ServedFile {
 
     private final Path file;
 
-    ServedFile(Path folder) {
-        this.file = folder.resolve(NAME);
+    ServedFile(Path directoryPath) {
+        this.file = directoryPath.resolve(NAME);
     }
 
     /** The stored choice; empty if there is none. */

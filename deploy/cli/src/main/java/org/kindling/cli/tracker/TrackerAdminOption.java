@@ -7,16 +7,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.json.Answer;
+import org.kindling.cli.option.DataDirectoryProbe;
 import org.kindling.cli.option.HostPort;
-import org.kindling.cli.option.PeerFolderProbe;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.ServerKind;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
-import org.kindling.files.FolderLock;
 import org.kindling.files.TextFile;
 import org.kindling.tracker.gate.HostNames;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,7 +81,7 @@ public final class TrackerAdminOption {
                     ExitCode.USAGE,
                     "no tracker given; name its data directory with --data DIR, or its admin API with --admin HOST:PORT");
         }
-        PeerFolderProbe.rejectFile(data);
+        DataDirectoryProbe.rejectFile(data);
         String stored = read(
                         data,
                         TrackerAdministration.TOKEN_FILE,
@@ -104,12 +104,12 @@ public final class TrackerAdminOption {
      * Rationale: after a crash another program may listen on the same port, and must not receive the token. The URL is
      * read only after this check, because a tracker deletes the URL of its predecessor before it locks the directory.
      */
-    private static void requireRunning(Path folder) {
-        if (!FolderLock.isHeldElsewhere(folder)) {
+    private static void requireRunning(Path directory) {
+        if (!DirectoryLock.isHeldElsewhere(directory)) {
             throw new CommandFailed(
                     ExitCode.NOT_READY,
-                    "the tracker in '" + folder + "' is not running; start it: kindling tracker --data "
-                            + ShellWord.of(folder));
+                    "the tracker in '" + directory + "' is not running; start it: kindling tracker --data "
+                            + ShellWord.of(directory));
         }
     }
 
@@ -129,8 +129,8 @@ public final class TrackerAdminOption {
         return token;
     }
 
-    private static String read(Path folder, String name, String ifMissing) {
-        Path file = folder.resolve(name);
+    private static String read(Path directory, String name, String ifMissing) {
+        Path file = directory.resolve(name);
         try {
             return TextFile.value(file);
         } catch (NoSuchFileException e) {

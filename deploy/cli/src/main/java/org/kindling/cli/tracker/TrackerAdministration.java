@@ -10,19 +10,19 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.DataDirectoryProbe;
 import org.kindling.cli.option.HostPort;
-import org.kindling.cli.option.PeerFolderProbe;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.BearerToken;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.Draft;
 import org.kindling.files.FileFailure;
-import org.kindling.files.FolderLock;
 import org.kindling.files.PrivateFiles;
 import org.kindling.localnet.process.Await;
-import org.kindling.localnet.process.Folders;
+import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.tracker.Tracker;
 import org.kindling.tracker.admin.AdminOptions;
@@ -43,13 +43,14 @@ public final class TrackerAdministration implements AutoCloseable {
     /** The file that contains the token of the admin API. */
     public static final String TOKEN_FILE = "admin.token";
 
-    private final @Nullable LockedFolder lockedFolder;
+    private final @Nullable LockedDirectory lockedDirectory;
     private final ServedNetworks served;
     private @Nullable Choice requested;
     private @Nullable Path temporary;
 
-    private TrackerAdministration(@Nullable LockedFolder lockedFolder, Choice choice, @Nullable Choice requested) {
-        this.lockedFolder = lockedFolder;
+    private TrackerAdministration(
+            @Nullable LockedDirectory lockedDirectory, Choice choice, @Nullable Choice requested) {
+        this.lockedDirectory = lockedDirectory;
         this.served = new ServedNetworks(choice);
         this.requested = requested;
     }
@@ -58,23 +59,28 @@ public final class TrackerAdministration implements AutoCloseable {
     record Opened(String url, Path token) {}
 
     /** A data directory, locked for this tracker. */
-    private record LockedFolder(
-            Path folder, FolderLock lock, @Nullable Choice stored) {
+    private record LockedDirectory(
+            Path directoryPath,
+            DirectoryLock lock,
+            @Nullable Choice stored) {
         /**
          * Locks the directory. The URL that a killed tracker left is deleted before the lock can be seen, because
          * another program may use its port now.
          */
-        static LockedFolder of(Path folder) throws IOException {
-            if (!Files.isDirectory(folder)) {
-                PrivateFiles.createFolder(folder);
+        static LockedDirectory of(Path directoryPath) throws IOException {
+            if (!Files.isDirectory(directoryPath)) {
+                PrivateFiles.createDirectory(directoryPath);
             }
-            if (!Files.exists(folder.resolve(TOKEN_FILE))) {
-                FolderLock.requireNoOtherFile(folder);
+            if (!Files.exists(directoryPath.resolve(TOKEN_FILE))) {
+                DirectoryLock.requireNoOtherFile(directoryPath);
             }
-            FolderLock lock = FolderLock.take(folder, "tracker", () -> Files.deleteIfExists(folder.resolve(URL_FILE)));
+            DirectoryLock lock = DirectoryLock.take(
+                    directoryPath, "tracker", () -> Files.deleteIfExists(directoryPath.resolve(URL_FILE)));
             try {
-                return new LockedFolder(
-                        folder, lock, new ServedFile(folder).read().orElse(null));
+                return new LockedDirectory(
+                        directoryPath,
+                        lock,
+                        new ServedFile(directoryPath).read().orElse(null));
             } catch (CommandFailed e) {
                 lock.close();
                 throw e;
@@ -82,11 +88,11 @@ public final class TrackerAdministration implements AutoCloseable {
         }
 
         void store(Choice choice) throws IOException {
-            new ServedFile(folder).write(choice);
+            new ServedFile(directoryPath).write(choice);
         }
 
         void release() throws IOException {
-            Files.deleteIfExists(folder.resolve(URL_FILE));
+            Files.deleteIfExists(directoryPath.resolve(URL_FILE));
             lock.close();
         }
     }
@@ -102,12 +108,12 @@ public final class TrackerAdministration implements AutoCloseable {
         if (data == null) {
             return new TrackerAdministration(null, requested == null ? Choice.open() : requested, null);
         }
-        PeerFolderProbe.rejectFile(data);
+        DataDirectoryProbe.rejectFile(data);
         try {
-            LockedFolder lockedFolder = LockedFolder.of(data);
-            Choice stored = lockedFolder.stored() == null ? Choice.open() : lockedFolder.stored();
-            return new TrackerAdministration(lockedFolder, requested == null ? stored : requested, requested);
-        } catch (FolderLock.InUse e) {
+            LockedDirectory lockedDirectory = LockedDirectory.of(data);
+            Choice stored = lockedDirectory.stored() == null ? Choice.open() : lockedDirectory.stored();
+            return new TrackerAdministration(lockedDirectory, requested == null ? stored : requested, requested);
+        } catch (DirectoryLock.InUse e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + FileFailure.reason(e), e);
@@ -116,7 +122,7 @@ public final class TrackerAdministration implements AutoCloseable {
 
     /** Whether the whitelist is in a file, which the operator may change. */
     boolean isStored() {
-        return lockedFolder != null;
+        return lockedDirectory != null;
     }
 
     ServedNetworks served() {
@@ -140,13 +146,14 @@ public final class TrackerAdministration implements AutoCloseable {
      * @param at where to listen; if null, at a free port on loopback
      */
     Optional<Opened> open(Tracker tracker, @Nullable HostPort at) throws StartFailed {
-        if (lockedFolder == null && at == null) {
+        if (lockedDirectory == null && at == null) {
             return Optional.empty();
         }
-        Path folder = lockedFolder == null ? Folders.temporary("tracker") : lockedFolder.folder();
-        temporary = lockedFolder == null ? folder : null;
+        Path directoryPath =
+                lockedDirectory == null ? Directories.temporary("tracker") : lockedDirectory.directoryPath();
+        temporary = lockedDirectory == null ? directoryPath : null;
         HostPort address = at == null ? new HostPort("127.0.0.1", 0) : at;
-        Path tokenFile = folder.resolve(TOKEN_FILE);
+        Path tokenFile = directoryPath.resolve(TOKEN_FILE);
         try {
             AdminOptions options = new AdminOptions(
                     new HostNames(address.host(), List.of()),
@@ -156,22 +163,23 @@ public final class TrackerAdministration implements AutoCloseable {
                     served,
                     this::store);
             String url = Await.result(tracker.administer(options), "the admin API did not start");
-            Draft.rewrite(folder.resolve(URL_FILE), (url + "\n").getBytes(US_ASCII));
+            Draft.rewrite(directoryPath.resolve(URL_FILE), (url + "\n").getBytes(US_ASCII));
             return Optional.of(new Opened(url, tokenFile));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + folder + "' cannot be used: " + FileFailure.reason(e), e);
+            throw new CommandFailed(
+                    ExitCode.FAILED, "'" + directoryPath + "' cannot be used: " + FileFailure.reason(e), e);
         }
     }
 
     /** Stores the requested networks once they are served, unless the operator has changed the list meanwhile. */
     synchronized void storeRequested(Printer printer) {
         Choice choice = requested;
-        if (lockedFolder == null || choice == null) {
+        if (lockedDirectory == null || choice == null) {
             return;
         }
         try {
-            lockedFolder.store(choice);
-            Choice before = lockedFolder.stored();
+            lockedDirectory.store(choice);
+            Choice before = lockedDirectory.stored();
             if (before != null && !before.equals(choice)) {
                 printer.message("--only replaces the stored whitelist: it had "
                         + before.listed().size() + " networks, now "
@@ -179,17 +187,20 @@ public final class TrackerAdministration implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new CommandFailed(
-                    ExitCode.FAILED, "'" + lockedFolder.folder() + "' cannot be used: " + FileFailure.reason(e), e);
+                    ExitCode.FAILED,
+                    "'" + lockedDirectory.directoryPath() + "' cannot be used: " + FileFailure.reason(e),
+                    e);
         }
     }
 
     /** Reads the stored whitelist again and serves it; an invalid one changes nothing. */
     synchronized void reload(Tracker tracker, Printer printer) {
-        if (lockedFolder == null) {
+        if (lockedDirectory == null) {
             return;
         }
         try {
-            Choice stored = new ServedFile(lockedFolder.folder()).read().orElse(Choice.open());
+            Choice stored =
+                    new ServedFile(lockedDirectory.directoryPath()).read().orElse(Choice.open());
             requested = null;
             Await.result(tracker.serve(served, stored), "the tracker did not take over its whitelist");
             printer.message("SIGHUP: " + describe());
@@ -199,8 +210,8 @@ public final class TrackerAdministration implements AutoCloseable {
     }
 
     private synchronized void store(Choice choice) throws IOException {
-        if (lockedFolder != null) {
-            lockedFolder.store(choice);
+        if (lockedDirectory != null) {
+            lockedDirectory.store(choice);
             requested = null;
         }
     }
@@ -209,11 +220,11 @@ public final class TrackerAdministration implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (lockedFolder != null) {
-                lockedFolder.release();
+            if (lockedDirectory != null) {
+                lockedDirectory.release();
             }
             if (temporary != null) {
-                Folders.delete(temporary);
+                Directories.delete(temporary);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

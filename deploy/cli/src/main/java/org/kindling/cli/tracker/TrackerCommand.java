@@ -179,8 +179,8 @@ public final class TrackerCommand implements Runnable {
             Optional<TrackerAdministration.Opened> opened = administer(administration, tracker, adminAt);
             administration.storeRequested(printer);
             HangupSignal.handle(() -> reload(administration, tracker, printer));
-            Optional<Stopper> watch =
-                    Optional.ofNullable(data).map(folder -> new StopRequest(folder).watch(ShutdownSignal::stop));
+            Optional<Stopper> watch = Optional.ofNullable(data)
+                    .map(directoryPath -> new StopRequest(directoryPath).watch(ShutdownSignal::stop));
             announce(tracker, opened, printer);
             printer.message(administration.describe());
             printer.message(

@@ -21,8 +21,8 @@ final class TrackerKey {
     private TrackerKey() {}
 
     /** Reads the stored key; without one, stores {@code fresh} and returns it. */
-    static KeyPair in(Path folder, KeyPair fresh) {
-        Path file = folder.resolve(NAME);
+    static KeyPair in(Path directory, KeyPair fresh) {
+        Path file = directory.resolve(NAME);
         if (!Files.exists(file)) {
             NewFile.write(file, (fresh.seed().hex() + "\n").getBytes(US_ASCII), NewFile.PRIVATE);
             return fresh;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 /** {@code kindling wallet}: keys, transactions, stakes and balances. */
 @Command(
         name = "wallet",
-        description = "Create keys, send units and records, stake units, and show balances.",
+        description = "Create keys, send units and data, stake units, and show balances.",
         mixinStandardHelpOptions = true,
         subcommands = {
             WalletNewCommand.class,

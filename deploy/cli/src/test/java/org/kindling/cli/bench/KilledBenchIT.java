@@ -14,11 +14,11 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 class KilledBenchIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theTrackerOfAKilledBenchmarkEnds() throws Exception {
-        try (Kindling bench = Kindling.start(folder, "bench", "tracker", "--rounds", "1", "--duration", "60s")) {
+        try (Kindling bench = Kindling.start(directory, "bench", "tracker", "--rounds", "1", "--duration", "60s")) {
             Patience.until(
                     "the benchmark has started a tracker",
                     () -> !children(bench).isEmpty());

@@ -21,14 +21,14 @@ import org.kindling.bench.network.PropagationBench;
 @Tag("processes")
 final class PeerBenchesIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void propagationOfPaymentsAndBlocksIsMeasured() throws Exception {
         PropagationBench.Load load = new PropagationBench.Load(3, 20, 300, 1, 1, Optional.of(Duration.ofSeconds(1)));
 
         JsonNode result =
-                new ObjectMapper().readTree(Json.write(new PropagationBench(load, folder, message -> {}).run()));
+                new ObjectMapper().readTree(Json.write(new PropagationBench(load, directory, message -> {}).run()));
 
         assertThat(result.path("paymentMillis").path("median").asDouble()).isPositive();
         assertThat(result.path("paymentsInBlock").path("median").asDouble()).isGreaterThanOrEqualTo(270);
@@ -36,8 +36,8 @@ final class PeerBenchesIT {
 
     @Test
     void storageIsComparedWithAPlainFile() throws Exception {
-        JsonNode result =
-                new ObjectMapper().readTree(Json.write(new StorageBench(2_000, 10_000, folder, message -> {}).run()));
+        JsonNode result = new ObjectMapper()
+                .readTree(Json.write(new StorageBench(2_000, 10_000, directory, message -> {}).run()));
 
         assertThat(result.path("blocks").asInt()).isEqualTo(2);
         assertThat(result.path("shareOfRaw").asDouble()).isPositive();
@@ -51,7 +51,7 @@ final class PeerBenchesIT {
     @Test
     void startsAfterACleanStopAndAfterKillAreMeasured() throws Exception {
         JsonNode result =
-                new ObjectMapper().readTree(Json.write(new StartupBench(2_000, 1, folder, message -> {}).run()));
+                new ObjectMapper().readTree(Json.write(new StartupBench(2_000, 1, directory, message -> {}).run()));
 
         assertThat(result.path("afterCleanStopSeconds").asDouble()).isPositive();
         assertThat(result.path("afterKillSeconds").asDouble()).isPositive();
@@ -59,7 +59,8 @@ final class PeerBenchesIT {
 
     @Test
     void aStalledPeerIsComparedWithAHealthyOne() throws Exception {
-        JsonNode result = new ObjectMapper().readTree(Json.write(new StallBench(200, 1, folder, message -> {}).run()));
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new StallBench(200, 1, directory, message -> {}).run()));
 
         assertThat(result.path("stalled").path("slotsNotFinal").asInt()).isGreaterThanOrEqualTo(200);
         assertThat(result.path("healthy").path("slotsNotFinal").asInt()).isEqualTo(2);
@@ -72,7 +73,8 @@ final class PeerBenchesIT {
     void memoryIsMeasuredIdleAndUnderLoad() throws Exception {
         MemoryBench.Plan plan = new MemoryBench.Plan(1, Duration.ofSeconds(1), 2_000);
 
-        JsonNode result = new ObjectMapper().readTree(Json.write(new MemoryBench(plan, folder, message -> {}).run()));
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new MemoryBench(plan, directory, message -> {}).run()));
 
         assertThat(result.path("idleMiB").asLong())
                 .isGreaterThan(result.path("emptyJvmMiB").asLong());

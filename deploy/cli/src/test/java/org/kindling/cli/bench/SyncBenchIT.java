@@ -15,13 +15,14 @@ import org.kindling.bench.ledger.SyncBench;
 /** The sync benchmark with a short chain. */
 class SyncBenchIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void newPeerSynchronisesTheWholeChain() throws Exception {
         List<String> messages = new ArrayList<>();
 
-        JsonNode result = new ObjectMapper().readTree(Json.write(new SyncBench(3_000, 2, folder, messages::add).run()));
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new SyncBench(3_000, 2, directory, messages::add).run()));
 
         assertThat(result.path("verdict").asText()).isEqualTo("ok");
         assertThat(result.path("blocks").asInt()).isEqualTo(3);

@@ -26,7 +26,7 @@ class TrackerBenchIT {
     private static final List<String> LOADS = List.of("udp", "httpKeptConnections", "httpConnectionEach");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void everyLoadIsAnsweredAndEveryPeerIsRegistered() throws Exception {
@@ -35,7 +35,7 @@ class TrackerBenchIT {
 
         JsonNode result = new ObjectMapper()
                 .readTree(Json.write(
-                        new TrackerBench(plan, messages::add).run(List.of(TrackerSubject.kindling(folder)))));
+                        new TrackerBench(plan, messages::add).run(List.of(TrackerSubject.kindling(directory)))));
 
         JsonNode kindling = result.path("trackers").path("kindling");
         for (String load : LOADS) {

@@ -15,10 +15,10 @@ final class PassphraseOptionTest {
     private static final KeyPair KEY = KeyPair.fromSeed(Bytes.wrap(new byte[KeyPair.SEED_SIZE]));
 
     @Test
-    void settingThePassphraseAnewEndsTheWarning(@TempDir Path folder) throws Exception {
-        Path wallet = folder.resolve("w");
+    void settingThePassphraseAnewEndsTheWarning(@TempDir Path directory) throws Exception {
+        Path wallet = directory.resolve("w");
         WalletFile.create(wallet, KEY, "\uFFFD".repeat(12).toCharArray());
-        String word = Files.writeString(folder.resolve("word"), "пароль\n").toString();
+        String word = Files.writeString(directory.resolve("word"), "пароль\n").toString();
 
         CommandOutput first = CommandOutput.by(
                 "wallet", "passphrase", wallet.toString(), "--passphrase-file", word, "--new-passphrase-file", word);

@@ -30,7 +30,7 @@ final class FailuresTest {
             Main.commandLine().setDefaultValueProvider(new Settings(Map.of(), new Properties()));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -76,7 +76,7 @@ final class FailuresTest {
 
     @Test
     void walletIsNoFileOfArguments() throws Exception {
-        Path wallet = folder.resolve("a.wallet");
+        Path wallet = directory.resolve("a.wallet");
         run("wallet", "new", wallet.toString());
         String[] content = Files.readString(wallet).strip().split("\\s+", -1);
         String file = "@" + wallet;

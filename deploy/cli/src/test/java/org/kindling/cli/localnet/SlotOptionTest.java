@@ -11,8 +11,8 @@ import org.kindling.cli.support.ExitCode;
 /** {@code --slot} cannot change an existing network. */
 final class SlotOptionTest {
     @Test
-    void resumedNetworkKeepsItsSlotLength(@TempDir Path folder) {
-        String net = folder.resolve("net").toString();
+    void resumedNetworkKeepsItsSlotLength(@TempDir Path directory) {
+        String net = directory.resolve("net").toString();
         assertThat(CommandOutput.by("network", "create", "village", "--slot", "3s", "--out", net)
                         .exitCode())
                 .isZero();
@@ -24,8 +24,8 @@ final class SlotOptionTest {
     }
 
     @Test
-    void slotIsRejectedWithProofOfWork(@TempDir Path folder) {
-        String net = folder.resolve("net").toString();
+    void slotIsRejectedWithProofOfWork(@TempDir Path directory) {
+        String net = directory.resolve("net").toString();
 
         CommandOutput up = CommandOutput.by("up", "--data", net, "--consensus", "pow", "--slot", "2s");
 

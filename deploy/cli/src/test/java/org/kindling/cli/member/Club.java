@@ -28,13 +28,13 @@ import org.kindling.tracker.Patience;
 
 /** A private network whose peers and commands run in this process. The peer "me" carries the founding validator. */
 final class Club implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final Facilities facilities = Facilities.open();
     private final Map<String, RunningPeer> running = new LinkedHashMap<>();
 
     /** @param more options of {@code network create} */
-    Club(Path folder, String... more) throws IOException {
-        this.folder = folder;
+    Club(Path directory, String... more) throws IOException {
+        this.directory = directory;
         List<String> line = new ArrayList<>(
                 List.of("network", "create", "club", "--profile", "private", "--slot", "500ms", "--out", path("club")));
         line.addAll(List.of(more));
@@ -44,14 +44,14 @@ final class Club implements AutoCloseable {
     }
 
     String path(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     void startFounder() {
-        Path network = folder.resolve("club");
+        Path network = directory.resolve("club");
         start(
                 "me",
-                PeerOptions.in(folder.resolve("me"))
+                PeerOptions.in(directory.resolve("me"))
                         .of(NetworkFiles.read(network))
                         .invitedBy(CapsuleArgument.read(path("club/founders.capsule")))
                         .validating(WalletFile.read(network.resolve("validator-1.wallet"))));
@@ -59,12 +59,12 @@ final class Club implements AutoCloseable {
 
     /** Invites a member, whose invitation is then in {@code NAME.invitation}, and waits until it has joined. */
     void join(String name) throws IOException {
-        join(name, PeerOptions.in(folder.resolve(name)));
+        join(name, PeerOptions.in(directory.resolve(name)));
     }
 
     /** The same for a peer that runs with this wallet as {@code --validator}. */
     void joinWithWallet(String name, String wallet) throws IOException {
-        join(name, PeerOptions.in(folder.resolve(name)).validating(WalletFile.read(Path.of(wallet))));
+        join(name, PeerOptions.in(directory.resolve(name)).validating(WalletFile.read(Path.of(wallet))));
     }
 
     private void join(String name, PeerOptions options) throws IOException {
@@ -74,7 +74,7 @@ final class Club implements AutoCloseable {
     }
 
     void start(String name) {
-        start(name, PeerOptions.in(folder.resolve(name)));
+        start(name, PeerOptions.in(directory.resolve(name)));
     }
 
     void start(String name, PeerOptions options) {
@@ -113,7 +113,7 @@ final class Club implements AutoCloseable {
 
     /** The key of a data directory or of a wallet. */
     String key(String name) {
-        Path path = folder.resolve(name);
+        Path path = directory.resolve(name);
         return name.endsWith(".wallet")
                 ? WalletFile.publicKey(path).hex()
                 : NodeKeyFile.in(path).publicKey().orElseThrow().hex();

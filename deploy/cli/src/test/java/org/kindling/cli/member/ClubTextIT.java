@@ -14,11 +14,11 @@ final class ClubTextIT {
     private static final String TEXT = "حسن\u200cزاده \ud83d\udc69\u200d\ud83c\udfeb";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aNameWithJoinersIsListedAndItsInvitationIsFoundInAMail() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             String invitation = succeeded(club.admin("invite", "create", "--name", TEXT))
                     .out()
                     .strip();
@@ -36,7 +36,7 @@ final class ClubTextIT {
 
     @Test
     void theHeightThatARefusalNamesMakesAnOfflinePaymentValid() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             String refusal = club.at("me", "wallet", "submit", signed(club, "5000000"))
                     .err()
                     .strip();
@@ -53,7 +53,7 @@ final class ClubTextIT {
 
     @Test
     void theAlternativesBesideAnOfflinePaymentMakeItValidOnAShorterChain() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             Path file = Path.of(signed(club, "5000000"));
             Files.writeString(
                     Path.of(file + ".alternatives"),
@@ -82,7 +82,7 @@ final class ClubTextIT {
             "--reference=" + TEXT
         };
         return Files.writeString(
-                        folder.resolve(height + ".tx"),
+                        directory.resolve(height + ".tx"),
                         succeeded(CommandOutput.by(line)).out())
                 .toString();
     }

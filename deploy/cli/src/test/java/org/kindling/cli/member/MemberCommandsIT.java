@@ -24,11 +24,11 @@ final class MemberCommandsIT {
     private static final String COMMAND = "  kindling ";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void stepsThatWouldStopTheNetworkOrMissTheirMemberAreRefused() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             String key = club.key("me");
             String mistyped = key.substring(0, 63) + (key.endsWith("0") ? "1" : "0");
             succeeded(CommandOutput.by("wallet", "new", club.path("lost.wallet")));
@@ -69,7 +69,7 @@ final class MemberCommandsIT {
 
     @Test
     void aWalletJoinsAsValidatorOnlyOnceAPeerRunsWithIt() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             String wallet = club.path("anna.wallet");
             succeeded(CommandOutput.by("wallet", "new", wallet));
             String invitation = succeeded(club.admin("invite", "create", "--role", "validator"))
@@ -92,7 +92,7 @@ final class MemberCommandsIT {
     @Test
     @Tag("processes")
     void aPeerWithAnotherValidatorKeyDoesNotUseAnInvitationAsValidatorAndSaysWhy() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             succeeded(CommandOutput.by("wallet", "new", club.path("anna.wallet")));
             String invitation = succeeded(club.admin("invite", "create", "--role", "validator"))
                     .out()
@@ -100,16 +100,16 @@ final class MemberCommandsIT {
 
             club.start(
                     "anna",
-                    PeerOptions.in(folder.resolve("anna"))
+                    PeerOptions.in(directory.resolve("anna"))
                             .invitedBy(CapsuleArgument.read(invitation))
-                            .validating(WalletFile.read(folder.resolve("anna.wallet"))));
+                            .validating(WalletFile.read(directory.resolve("anna.wallet"))));
             Patience.until(
                     "the join is postponed",
                     () -> club.read("anna", "/v1/status").path("membership").has("postponed"));
             assertThat(club.at("anna", "status").out()).contains("start without --validator");
 
             club.stop("anna");
-            club.start("anna", PeerOptions.in(folder.resolve("anna")).invitedBy(CapsuleArgument.read(invitation)));
+            club.start("anna", PeerOptions.in(directory.resolve("anna")).invitedBy(CapsuleArgument.read(invitation)));
             club.awaitRole("anna", "validator");
             Patience.until(
                     "it says that it makes blocks",
@@ -119,13 +119,13 @@ final class MemberCommandsIT {
 
     @Test
     void anInvitationIsListedUntilItIsWithdrawn() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             CommandOutput created = succeeded(club.admin("invite", "create", "--name", "Dora", "--expires", "1h"));
             String text = created.out().strip();
 
             assertThat(created.err()).contains("only while the network runs");
             assertThat(succeeded(club.at("me", "invite", "list")).out()).containsPattern("open +0 of 1 .* Dora");
-            assertThat(Files.readString(folder.resolve("me/invitations.jsonl")))
+            assertThat(Files.readString(directory.resolve("me/invitations.jsonl")))
                     .doesNotContain(
                             text,
                             CapsuleArgument.invitationIn(text).seed().hex(),
@@ -146,7 +146,7 @@ final class MemberCommandsIT {
     @Test
     @Tag("processes")
     void theSafeOrderThatARefusalNamesWorks() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             club.join("Anna");
             club.awaitContact("Anna", "synced");
             String advice = club.admin("member", "revoke", "founder").err();
@@ -181,7 +181,7 @@ final class MemberCommandsIT {
     @Test
     @Tag("processes")
     void decisionsQueueWhileNoValidatorRuns() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             club.join("Anna");
             club.join("Bob");
             club.awaitFinality("Anna");
@@ -205,7 +205,7 @@ final class MemberCommandsIT {
     @Test
     @Tag("processes")
     void anApprovalIsPredictedAgain() throws Exception {
-        try (Club club = new Club(folder, "--admins", "3")) {
+        try (Club club = new Club(directory, "--admins", "3")) {
             club.join("Anna");
             club.awaitContact("Anna", "synced");
             String decision = succeeded(club.admin("member", "promote", "Anna", "--role", "validator"))
@@ -229,7 +229,7 @@ final class MemberCommandsIT {
 
     @Test
     void aPeerWithoutForecastsStillTakesDecisions() throws Exception {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             String[] revoke = {
                 "member",
                 "revoke",

@@ -15,11 +15,11 @@ import org.kindling.cli.CommandOutput;
 /** Records of a member without units that wait behind a missing nonce. */
 final class WaitingTransactionsIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aWaitingRecordIsExplainedReplacedAndCancelled() throws IOException {
-        try (Club club = new Club(folder)) {
+        try (Club club = new Club(directory)) {
             String wallet = club.path("club/admin-2.wallet");
             CommandOutput sent = send(club, wallet, "mistake");
             String mistake = json(sent).path("id").asText();
@@ -48,7 +48,7 @@ final class WaitingTransactionsIT {
     }
 
     private CommandOutput send(Club club, String wallet, String text) throws IOException {
-        Path record = Files.writeString(folder.resolve(text + ".txt"), text);
+        Path record = Files.writeString(directory.resolve(text + ".txt"), text);
         return club.at("me", "wallet", "send", wallet, "--record", record.toString(), "--nonce", "1", "--json");
     }
 }

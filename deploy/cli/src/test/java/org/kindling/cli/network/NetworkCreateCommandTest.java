@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Voting;
 
 final class NetworkCreateCommandTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void foundersKeyIsWrittenWithTheSpec() {
@@ -35,32 +35,32 @@ final class NetworkCreateCommandTest {
 
         assertThat(exitCode).isZero();
         Address founder =
-                Address.of(WalletFile.read(folder.resolve("founder.wallet")).publicKey());
-        assertThat(NetworkFiles.read(folder).allocations())
+                Address.of(WalletFile.read(directory.resolve("founder.wallet")).publicKey());
+        assertThat(NetworkFiles.read(directory).allocations())
                 .extracting(NetworkSpec.Allocation::owner)
                 .contains(founder);
     }
 
     @Test
     void existingFounderWalletPreventsANewSpec() throws Exception {
-        Files.writeString(folder.resolve("founder.wallet"), "existing", StandardCharsets.US_ASCII);
+        Files.writeString(directory.resolve("founder.wallet"), "existing", StandardCharsets.US_ASCII);
 
         int exitCode = create();
 
         assertThat(exitCode).isEqualTo(ExitCode.REFUSED.code());
-        assertThat(folder.resolve("network.spec")).doesNotExist();
-        assertThat(folder.resolve("founder.wallet")).hasContent("existing");
+        assertThat(directory.resolve("network.spec")).doesNotExist();
+        assertThat(directory.resolve("founder.wallet")).hasContent("existing");
     }
 
     @Test
     void existingSpecPreventsNewKeys() throws Exception {
-        Files.writeString(folder.resolve("network.spec"), "existing", StandardCharsets.US_ASCII);
+        Files.writeString(directory.resolve("network.spec"), "existing", StandardCharsets.US_ASCII);
 
         int exitCode = create();
 
         assertThat(exitCode).isEqualTo(ExitCode.REFUSED.code());
-        assertThat(folder.resolve("founder.wallet")).doesNotExist();
-        assertThat(folder.resolve("network.spec")).hasContent("existing");
+        assertThat(directory.resolve("founder.wallet")).doesNotExist();
+        assertThat(directory.resolve("network.spec")).hasContent("existing");
     }
 
     @Test
@@ -93,7 +93,7 @@ final class NetworkCreateCommandTest {
             String[] words = line.split(" ", -1);
 
             List<String> create = new ArrayList<>(List.of("network", "create", "village", "--out"));
-            create.add(folder.resolve("out").toString());
+            create.add(directory.resolve("out").toString());
             create.addAll(List.of(words));
 
             CommandOutput output = CommandOutput.by(create.toArray(String[]::new));
@@ -101,13 +101,13 @@ final class NetworkCreateCommandTest {
             assertThat(output.exitCode()).as(line).isEqualTo(ExitCode.USAGE.code());
             assertThat(output.err()).as(line).contains(words[0]).doesNotContain("\tat ");
         }
-        assertThat(folder.resolve("out")).doesNotExist();
+        assertThat(directory.resolve("out")).doesNotExist();
     }
 
     @Test
     void balancesOfAllAccountsArePrinted() {
         CommandOutput output =
-                CommandOutput.by("network", "create", "village", "--out", folder.toString(), "--dev-accounts", "3");
+                CommandOutput.by("network", "create", "village", "--out", directory.toString(), "--dev-accounts", "3");
 
         assertThat(output.out()).contains("owns 1000000000 units", "3 accounts", "each owns 1000000000 units");
     }
@@ -116,8 +116,8 @@ final class NetworkCreateCommandTest {
     void singleFounderCanFinaliseBlocks() {
         create();
 
-        NetworkSpec network = NetworkFiles.read(folder);
-        PublicKey key = WalletFile.read(folder.resolve("validator-1.wallet")).publicKey();
+        NetworkSpec network = NetworkFiles.read(directory);
+        PublicKey key = WalletFile.read(directory.resolve("validator-1.wallet")).publicKey();
         assertThat(network.rules()).isEqualTo(new NetworkSpec.Rules.Stake());
         assertThat(network.voting().founders())
                 .extracting(Voting.Founder::validator)
@@ -129,22 +129,30 @@ final class NetworkCreateCommandTest {
     @Test
     void defaultMinimumStakeAndUnstakeDelay() {
         CommandOutput.by(
-                "network", "create", "village", "--out", folder.toString(), "--validators", "4", "--slot", "500ms");
+                "network", "create", "village", "--out", directory.toString(), "--validators", "4", "--slot", "500ms");
 
-        Voting voting = NetworkFiles.read(folder).voting();
+        Voting voting = NetworkFiles.read(directory).voting();
         assertThat(voting.founders()).hasSize(4);
         assertThat(voting.staking().least().units()).isEqualTo(voting.stake().units() / 100);
         assertThat(voting.staking().lockedBlocks() * voting.slotMillis()).isEqualTo(86_400_000);
         assertThat(voting.staking().voteReward().units()).isPositive();
-        assertThat(folder.resolve("validator-4.wallet")).exists();
+        assertThat(directory.resolve("validator-4.wallet")).exists();
     }
 
     @Test
     void networkWithProofOfWorkCanHaveValidators() {
         CommandOutput output = CommandOutput.by(
-                "network", "create", "village", "--out", folder.toString(), "--consensus", "pow", "--validators", "4");
+                "network",
+                "create",
+                "village",
+                "--out",
+                directory.toString(),
+                "--consensus",
+                "pow",
+                "--validators",
+                "4");
 
-        NetworkSpec network = NetworkFiles.read(folder);
+        NetworkSpec network = NetworkFiles.read(directory);
         Voting voting = network.voting();
         assertThat(network.rules()).isInstanceOf(NetworkSpec.Rules.ProofOfWork.class);
         assertThat(voting.founders()).hasSize(4);
@@ -156,14 +164,14 @@ final class NetworkCreateCommandTest {
     @Test
     void everyOperatorHasAKeyAndUnitsForFees() {
         CommandOutput output = CommandOutput.by(
-                "network", "create", "village", "--out", folder.toString(), "--when-stalled", "operators");
+                "network", "create", "village", "--out", directory.toString(), "--when-stalled", "operators");
 
-        NetworkSpec network = NetworkFiles.read(folder);
+        NetworkSpec network = NetworkFiles.read(directory);
         Voting.Operators operators = network.voting().operators();
         assertThat(operators.needed()).isEqualTo(2);
         assertThat(operators.keys()).hasSize(3);
         for (int number = 1; number <= 3; number++) {
-            Path file = StakeNetwork.operatorFile(folder, number);
+            Path file = StakeNetwork.operatorFile(directory, number);
             PublicKey key = WalletFile.read(file).publicKey();
             assertThat(operators.keys()).contains(key);
             assertThat(network.allocations())
@@ -176,24 +184,24 @@ final class NetworkCreateCommandTest {
 
     @Test
     void existingOperatorKeyPreventsAnyFile() throws Exception {
-        Files.writeString(folder.resolve("operator-2.wallet"), "existing", StandardCharsets.US_ASCII);
+        Files.writeString(directory.resolve("operator-2.wallet"), "existing", StandardCharsets.US_ASCII);
 
         CommandOutput output = CommandOutput.by(
-                "network", "create", "village", "--out", folder.toString(), "--when-stalled", "operators");
+                "network", "create", "village", "--out", directory.toString(), "--when-stalled", "operators");
 
         assertThat(output.exitCode()).isEqualTo(ExitCode.REFUSED.code());
-        assertThat(folder).isDirectoryNotContaining(file -> !file.endsWith("operator-2.wallet"));
+        assertThat(directory).isDirectoryNotContaining(file -> !file.endsWith("operator-2.wallet"));
     }
 
     @Test
     void existingValidatorKeyPreventsAnyFile() throws Exception {
-        Files.writeString(folder.resolve("validator-1.wallet"), "existing", StandardCharsets.US_ASCII);
+        Files.writeString(directory.resolve("validator-1.wallet"), "existing", StandardCharsets.US_ASCII);
 
         int exitCode = create();
 
         assertThat(exitCode).isEqualTo(ExitCode.REFUSED.code());
-        assertThat(folder.resolve("network.spec")).doesNotExist();
-        assertThat(folder.resolve("founder.wallet")).doesNotExist();
+        assertThat(directory.resolve("network.spec")).doesNotExist();
+        assertThat(directory.resolve("founder.wallet")).doesNotExist();
     }
 
     private int create() {
@@ -201,6 +209,6 @@ final class NetworkCreateCommandTest {
                 .setDefaultValueProvider(new Settings(Map.of(), new Properties()))
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(new StringWriter()))
-                .execute("network", "create", "village", "--out", folder.toString());
+                .execute("network", "create", "village", "--out", directory.toString());
     }
 }

@@ -51,11 +51,11 @@ final class NetworkVerifyCommandTest {
                     List.of(new Voting.Founder(FOUNDER.publicKey(), Amount.of(1_000)))));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void writeSpec() {
-        NetworkFiles.write(folder, SPEC);
+        NetworkFiles.write(directory, SPEC);
     }
 
     /** A certificate for slot 5 with one signature, by the only validator that the header names. */
@@ -85,7 +85,7 @@ final class NetworkVerifyCommandTest {
                 new Checkpoint(Slot.of(5), Hash.sha256()),
                 new Checkpoint(Slot.of(6), header.id()));
         Certificate certificate = Certificate.of(content, electorate, List.of(content.sign(validator)));
-        Path file = folder.resolve("final.json");
+        Path file = directory.resolve("final.json");
         Files.writeString(
                 file,
                 JsonNodeFactory.instance
@@ -99,7 +99,7 @@ final class NetworkVerifyCommandTest {
     }
 
     private CommandOutput verify(Path file) {
-        return CommandOutput.by("network", "verify", "--network", folder.toString(), file.toString());
+        return CommandOutput.by("network", "verify", "--network", directory.toString(), file.toString());
     }
 
     @Test
@@ -122,11 +122,11 @@ final class NetworkVerifyCommandTest {
 
     @Test
     void fileWithoutCertificateIsRejected() throws IOException {
-        Path noise = Files.writeString(folder.resolve("noise"), "no JSON");
-        Path empty = Files.writeString(folder.resolve("empty"), "{}");
+        Path noise = Files.writeString(directory.resolve("noise"), "no JSON");
+        Path empty = Files.writeString(directory.resolve("empty"), "{}");
 
         assertThat(verify(noise).exitCode()).isEqualTo(ExitCode.USAGE.code());
-        assertThat(verify(folder.resolve("nowhere")).exitCode()).isEqualTo(ExitCode.USAGE.code());
+        assertThat(verify(directory.resolve("nowhere")).exitCode()).isEqualTo(ExitCode.USAGE.code());
         assertThat(verify(empty).exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED.code());
         assertThat(verify(empty).err()).contains("contains no certificate").doesNotContain("\tat ");
     }

@@ -30,7 +30,7 @@ final class StuckNetworkTest {
             Stream.of(11, 12, 13).map(StuckNetworkTest::key).toList();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static KeyPair key(int number) {
         return DevKeys.key("stuck", number);
@@ -121,7 +121,7 @@ final class StuckNetworkTest {
     @Test
     void statementIsReadUnchangedOrRejected() throws IOException {
         RecoveryStatement signed = STUCK.signed(begun(), OPERATORS.get(0));
-        Path file = folder.resolve("lost.json");
+        Path file = directory.resolve("lost.json");
         signed.write(file);
         String text = Files.readString(file);
 

@@ -15,11 +15,11 @@ import org.kindling.tracker.Patience;
 @Tag("processes")
 class InvitationIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void capsuleOfAPeerWithoutOutboundLinksOutlivesIt() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(folder)) {
+        try (MinerCluster cluster = new MinerCluster(directory)) {
             Kindling host = cluster.peerWith("host");
             cluster.guest("first", "host");
             cluster.guest("second", "host");

@@ -25,7 +25,7 @@ final class ProductionOptionTest {
     private static final PublicKey KEY = DevKeys.key("any", 1).publicKey();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void createOneNetworkOfEachKind() {
@@ -36,7 +36,7 @@ final class ProductionOptionTest {
 
     private void create(String name, String... more) {
         List<String> line = new ArrayList<>(List.of("network", "create", name, "--out"));
-        line.add(folder.resolve(name).toString());
+        line.add(directory.resolve(name).toString());
         line.addAll(Arrays.asList(more));
         assertThat(CommandOutput.by(line.toArray(String[]::new)).exitCode()).isZero();
     }
@@ -44,15 +44,15 @@ final class ProductionOptionTest {
     private CommandOutput peer(String network, String... more) {
         List<String> line = new ArrayList<>(List.of("peer", "--network"));
         line.addAll(List.of(
-                folder.resolve(network).toString(),
+                directory.resolve(network).toString(),
                 "--data",
-                folder.resolve("me").toString()));
+                directory.resolve("me").toString()));
         line.addAll(Arrays.asList(more));
         return CommandOutput.by(line.toArray(String[]::new));
     }
 
     private String key(String network) {
-        return folder.resolve(network).resolve("validator-1.wallet").toString();
+        return directory.resolve(network).resolve("validator-1.wallet").toString();
     }
 
     @Test
@@ -92,30 +92,31 @@ final class ProductionOptionTest {
 
     @Test
     void validatorSeesItsShareOrHowToStake() {
-        NetworkSpec village = NetworkFiles.read(folder.resolve("village"));
+        NetworkSpec village = NetworkFiles.read(directory.resolve("village"));
         ProductionOption own = CommandLine.populateCommand(new ProductionOption(), "--validator", key("village"));
         ProductionOption otherKey = CommandLine.populateCommand(new ProductionOption(), "--validator", key("town"));
 
-        assertThat(own.describe(village, standing(1_000, 0.25), folder, false)).contains("25 % of the stake");
-        assertThat(own.describe(village, standing(0, 0), folder, false))
+        assertThat(own.describe(village, standing(1_000, 0.25), directory, false))
+                .contains("25 % of the stake");
+        assertThat(own.describe(village, standing(0, 0), directory, false))
                 .contains("it has no stake", "kindling wallet stake " + key("village"))
                 .doesNotContain("another network");
-        assertThat(otherKey.describe(village, standing(0, 0), folder, false))
+        assertThat(otherKey.describe(village, standing(0, 0), directory, false))
                 .contains("belongs to another network, 'town'");
     }
 
     @Test
     void removedValidatorSeesHowToStakeAgain() {
-        NetworkSpec village = NetworkFiles.read(folder.resolve("village"));
+        NetworkSpec village = NetworkFiles.read(directory.resolve("village"));
         ProductionOption own = CommandLine.populateCommand(new ProductionOption(), "--validator", key("village"));
 
-        assertThat(own.describe(village, idle(1_000, false), folder, false))
+        assertThat(own.describe(village, idle(1_000, false), directory, false))
                 .contains(
                         "continued without it",
                         "1000 units",
                         "wallet unstake " + key("village") + " all",
                         "to stake them again");
-        assertThat(own.describe(village, idle(1_000, true), folder, false))
+        assertThat(own.describe(village, idle(1_000, true), directory, false))
                 .contains("voted twice", "wallet unstake")
                 .doesNotContain("wallet stake");
     }

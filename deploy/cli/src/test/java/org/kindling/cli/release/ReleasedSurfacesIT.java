@@ -44,13 +44,13 @@ final class ReleasedSurfacesIT {
     }
 
     @Test
-    void runningPeersAndCommandsStillProduceEveryFieldAndMetric(@TempDir Path folder) throws Exception {
+    void runningPeersAndCommandsStillProduceEveryFieldAndMetric(@TempDir Path directory) throws Exception {
         Surface promised = Releases.promised("answers");
         promised.addAll(Releases.promised("outputs"));
         promised.addAll(Releases.promised("metrics"));
         Observer observer = new Observer(promised);
 
-        try (Tour tour = new Tour(folder, observer)) {
+        try (Tour tour = new Tour(directory, observer)) {
             tour.take();
         }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The stored surfaces: one directory for each release, with one file for each kind. */
 final class Releases {
-    private static final Path FOLDER = Path.of("src", "test", "resources", "releases");
+    private static final Path DIRECTORY = Path.of("src", "test", "resources", "releases");
 
     /** The name under which this build is stored as a release; empty if it is only checked. */
     private static final String NEW_RELEASE = System.getProperty("kindling.release", "");
@@ -56,18 +56,18 @@ final class Releases {
         }
         if (!NEW_RELEASE.isEmpty()) {
             Files.writeString(
-                    Files.createDirectories(FOLDER.resolve(NEW_RELEASE)).resolve(kind + ".txt"), present.toString());
+                    Files.createDirectories(DIRECTORY.resolve(NEW_RELEASE)).resolve(kind + ".txt"), present.toString());
         }
     }
 
     private static List<Path> all() throws IOException {
-        try (Stream<Path> releases = Files.list(FOLDER)) {
+        try (Stream<Path> releases = Files.list(DIRECTORY)) {
             List<Path> earlier = releases.filter(
                             release -> !release.getFileName().toString().equals(NEW_RELEASE))
                     .sorted()
                     .toList();
             assertThat(earlier.isEmpty() && NEW_RELEASE.isEmpty())
-                    .as("%s is empty", FOLDER)
+                    .as("%s is empty", DIRECTORY)
                     .isFalse();
             return earlier;
         }

@@ -18,17 +18,17 @@ import org.kindling.tracker.Patience;
 final class Tour implements AutoCloseable {
     private static final String NO_TOKEN = "none";
 
-    private final Path folder;
+    private final Path directory;
     private final Observer see;
     private final List<Kindling> processes = new ArrayList<>();
 
-    Tour(Path folder, Observer observer) {
-        this.folder = folder;
+    Tour(Path directory, Observer observer) {
+        this.directory = directory;
         this.see = observer;
     }
 
     void take() throws Exception {
-        see.let("dir", folder);
+        see.let("dir", directory);
         see.let("unknown", "ab".repeat(32));
         String trackerLine = "tracker --data {dir}/tracker --listen 127.0.0.1:0 --admin 127.0.0.1:0";
         Kindling tracker = start(trackerLine);
@@ -71,12 +71,12 @@ final class Tour implements AutoCloseable {
         String[] words = List.of((line + " --json").split(" ", -1)).stream()
                 .map(see::filled)
                 .toArray(String[]::new);
-        processes.add(Kindling.start(folder, words));
+        processes.add(Kindling.start(directory, words));
         return processes.get(processes.size() - 1);
     }
 
     private String token(String file) throws IOException {
-        return Files.readString(folder.resolve(file)).strip();
+        return Files.readString(directory.resolve(file)).strip();
     }
 
     private void withoutPeer() {
@@ -202,7 +202,7 @@ final class Tour implements AutoCloseable {
         }
         see.scrape("{peer}/metrics");
         Files.writeString(
-                folder.resolve("certificate"),
+                directory.resolve("certificate"),
                 see.exchange("GET {peer}/v1/finality/certificate", NO_TOKEN).body());
         see.run("network verify {dir}/certificate --network {dir}/shop");
         see.run("backup {dir}/copy --data {dir}/a");

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The settings file as editors save it. */
 final class SettingsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -33,7 +33,7 @@ final class SettingsTest {
                 "data=my peer"
             })
     void valueIsTheSameWhateverTheEditorAdds(String text) throws Exception {
-        Path file = folder.resolve("kindling.properties");
+        Path file = directory.resolve("kindling.properties");
         Files.write(file, text.getBytes(StandardCharsets.UTF_8));
 
         assertThat(SettingsFile.read(file).getProperty("data")).isEqualTo("my peer");
@@ -41,7 +41,7 @@ final class SettingsTest {
 
     @Test
     void fileMayBeSavedAsWindowsUnicode() throws Exception {
-        Path file = folder.resolve("kindling.properties");
+        Path file = directory.resolve("kindling.properties");
         Files.write(file, "\uFEFFdata=Bürgerkasse\r\n".getBytes(StandardCharsets.UTF_16LE));
 
         assertThat(SettingsFile.read(file).getProperty("data")).isEqualTo("Bürgerkasse");
@@ -96,7 +96,7 @@ final class SettingsTest {
     void everyValueIsReadAsItWasWritten() throws Exception {
         Random random = new Random(1);
         int[] characters = "\\u0a =:#!\t\n\r$ü𝄞\u2003\uFEFF".codePoints().toArray();
-        Path file = folder.resolve("written.properties");
+        Path file = directory.resolve("written.properties");
         for (int i = 0; i < 500; i++) {
             int[] drawn = random.ints(random.nextInt(8), 0, characters.length)
                     .map(at -> characters[at])
@@ -111,21 +111,21 @@ final class SettingsTest {
 
     @Test
     void defaultDirectoryIsTheUsualOneOfEachSystem() {
-        Map<String, String> home = Map.of("HOME", folder.toString(), "XDG_DATA_HOME", "relative");
+        Map<String, String> home = Map.of("HOME", directory.toString(), "XDG_DATA_HOME", "relative");
 
-        assertThat(DefaultFolder.of(home, "Linux")).contains(folder.resolve(".local/share/kindling/peer"));
-        assertThat(DefaultFolder.of(home, "Mac OS X"))
-                .contains(folder.resolve("Library/Application Support/kindling/peer"));
-        assertThat(DefaultFolder.of(Map.of("LOCALAPPDATA", folder.toString()), "Windows 11"))
-                .contains(folder.resolve("kindling/peer"));
-        assertThat(DefaultFolder.of(Map.of("XDG_DATA_HOME", folder.toString()), "Linux"))
-                .contains(folder.resolve("kindling/peer"));
-        assertThat(DefaultFolder.of(Map.of("HOME", "?"), "Linux")).isEmpty();
+        assertThat(DefaultDirectory.of(home, "Linux")).contains(directory.resolve(".local/share/kindling/peer"));
+        assertThat(DefaultDirectory.of(home, "Mac OS X"))
+                .contains(directory.resolve("Library/Application Support/kindling/peer"));
+        assertThat(DefaultDirectory.of(Map.of("LOCALAPPDATA", directory.toString()), "Windows 11"))
+                .contains(directory.resolve("kindling/peer"));
+        assertThat(DefaultDirectory.of(Map.of("XDG_DATA_HOME", directory.toString()), "Linux"))
+                .contains(directory.resolve("kindling/peer"));
+        assertThat(DefaultDirectory.of(Map.of("HOME", "?"), "Linux")).isEmpty();
     }
 
     private Settings settings(String text) throws Exception {
         return new Settings(
-                Map.of(), SettingsFile.read(Files.writeString(folder.resolve("kindling.properties"), text)));
+                Map.of(), SettingsFile.read(Files.writeString(directory.resolve("kindling.properties"), text)));
     }
 
     private OptionSpec parsed(String text, String option) throws Exception {

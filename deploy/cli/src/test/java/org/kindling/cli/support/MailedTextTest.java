@@ -62,10 +62,10 @@ public final class MailedTextTest {
     }
 
     @Test
-    void aSavedMailInAnyEncodingAndATextWithoutSchemeAreRead(@TempDir Path folder) throws Exception {
+    void aSavedMailInAnyEncodingAndATextWithoutSchemeAreRead(@TempDir Path directory) throws Exception {
         String text = capsule(1).text();
         Path mail = Files.writeString(
-                folder.resolve("mail.eml"), "Grüße\r\n" + text + "\r\n> " + text, StandardCharsets.ISO_8859_1);
+                directory.resolve("mail.eml"), "Grüße\r\n" + text + "\r\n> " + text, StandardCharsets.ISO_8859_1);
 
         assertThat(CapsuleArgument.read(mail.toString())).isEqualTo(capsule(1));
         assertThat(CapsuleArgument.read(text.substring(Capsule.SCHEME.length())))

@@ -14,12 +14,12 @@ import org.kindling.protocol.bittorrent.InfoHash;
 
 final class BlocklistTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void readsHashesInBothCasesWithCommentsAndLineEndsOfWindows() throws Exception {
         Path file = Files.writeString(
-                folder.resolve("list.txt"),
+                directory.resolve("list.txt"),
                 "\ufeff" + "AB".repeat(20) + "\r\n# comment é\r\n\r\n  " + "cd".repeat(20) + "  # complaint 7\r\n"
                         + "AB".repeat(20),
                 UTF_8);
@@ -34,8 +34,8 @@ final class BlocklistTest {
 
     @Test
     void namesTheLinesThatItDoesNotUnderstand() throws Exception {
-        Path first = Files.writeString(folder.resolve("a.txt"), "ab".repeat(20) + "\n" + "ab".repeat(19) + "\n");
-        Path second = Files.writeString(folder.resolve("b.txt"), "magnet:?xt=urn:btih:" + "ab".repeat(20));
+        Path first = Files.writeString(directory.resolve("a.txt"), "ab".repeat(20) + "\n" + "ab".repeat(19) + "\n");
+        Path second = Files.writeString(directory.resolve("b.txt"), "magnet:?xt=urn:btih:" + "ab".repeat(20));
 
         Blocklist blocklist = Blocklist.read(List.of(first, second));
 
@@ -45,7 +45,7 @@ final class BlocklistTest {
 
     @Test
     void aMissingFileIsNamed() {
-        assertThatThrownBy(() -> Blocklist.read(List.of(folder.resolve("missing.txt"))))
+        assertThatThrownBy(() -> Blocklist.read(List.of(directory.resolve("missing.txt"))))
                 .hasMessageContaining("missing.txt' does not exist");
     }
 

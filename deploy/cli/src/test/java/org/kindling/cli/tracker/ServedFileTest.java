@@ -22,13 +22,13 @@ final class ServedFileTest {
     private static final String NETWORK = "ab".repeat(32);
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     @Test
     void emptyLinesAndWhiteSpaceAreIgnored() throws Exception {
-        Files.writeString(folder.resolve("networks"), "whitelist \r\n\n" + NETWORK + " \n \n");
+        Files.writeString(directoryPath.resolve("networks"), "whitelist \r\n\n" + NETWORK + " \n \n");
 
-        assertThat(new ServedFile(folder).read().orElseThrow().listed())
+        assertThat(new ServedFile(directoryPath).read().orElseThrow().listed())
                 .extracting(network -> network.hex())
                 .containsExactly(NETWORK);
     }
@@ -36,9 +36,9 @@ final class ServedFileTest {
     @Test
     void theListMayBeSavedAsWindowsUnicode() throws Exception {
         String text = "\uFEFF\r\nWhitelist\r\n" + NETWORK.toUpperCase(Locale.ROOT) + "\r\n";
-        Files.write(folder.resolve("networks"), text.getBytes(StandardCharsets.UTF_16LE));
+        Files.write(directoryPath.resolve("networks"), text.getBytes(StandardCharsets.UTF_16LE));
 
-        assertThat(new ServedFile(folder).read().orElseThrow())
+        assertThat(new ServedFile(directoryPath).read().orElseThrow())
                 .isEqualTo(Choice.only(List.of(new NetworkId(Hash.fromHex(NETWORK)))));
     }
 
@@ -47,16 +47,16 @@ final class ServedFileTest {
         Choice choice = Choice.only(List.of(new NetworkId(Hash.fromHex(NETWORK))))
                 .withTorrents(List.of(new InfoHash(Bytes.fromHex("cd".repeat(20)))));
 
-        new ServedFile(folder).write(choice);
+        new ServedFile(directoryPath).write(choice);
 
-        assertThat(new ServedFile(folder).read()).contains(choice);
+        assertThat(new ServedFile(directoryPath).read()).contains(choice);
     }
 
     @Test
     void anInvalidLineIsNamed() throws Exception {
-        Files.writeString(folder.resolve("networks"), "whitelist\n" + NETWORK + "\nvillage\n");
+        Files.writeString(directoryPath.resolve("networks"), "whitelist\n" + NETWORK + "\nvillage\n");
 
-        assertThatThrownBy(() -> new ServedFile(folder).read())
+        assertThatThrownBy(() -> new ServedFile(directoryPath).read())
                 .isInstanceOf(CommandFailed.class)
                 .hasMessageContaining("line 3");
     }

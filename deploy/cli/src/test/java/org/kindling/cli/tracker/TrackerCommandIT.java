@@ -14,20 +14,20 @@ import org.kindling.cli.Kindling;
 
 class TrackerCommandIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private JsonNode said(String... more) throws Exception {
         String[] line = new String[more.length + 4];
         System.arraycopy(new String[] {"tracker", "--listen", "127.0.0.1:0", "--json"}, 0, line, 0, 4);
         System.arraycopy(more, 0, line, 4, more.length);
-        try (Kindling tracker = Kindling.start(folder, line)) {
+        try (Kindling tracker = Kindling.start(directory, line)) {
             return tracker.ready();
         }
     }
 
     @Test
     void theFirstForwardedHeaderOfAnUntrustedLocalProxyIsAnsweredWithTheOptionInTheLog() throws Exception {
-        try (Kindling tracker = Kindling.start(folder, "tracker", "--listen", "127.0.0.1:0", "--json")) {
+        try (Kindling tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json")) {
             URI announce = URI.create(tracker.ready().path("tracker").asText() + "/announce?port=7000&left=1&info_hash="
                     + "h".repeat(20) + "&peer_id=" + "p".repeat(20));
             HttpRequest forwarded = HttpRequest.newBuilder(announce)

@@ -14,37 +14,37 @@ import org.kindling.protocol.crypto.KeyPair;
 
 class TrackerKeyTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void keyIsStoredForItsOwnerOnly() throws Exception {
         KeyPair first = KeyPair.generate(new SecureRandom());
-        TrackerKey.in(folder, first);
+        TrackerKey.in(directory, first);
 
-        KeyPair second = TrackerKey.in(folder, KeyPair.generate(new SecureRandom()));
+        KeyPair second = TrackerKey.in(directory, KeyPair.generate(new SecureRandom()));
 
         assertThat(second.publicKey()).isEqualTo(first.publicKey());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("tracker.key"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("tracker.key"))))
                 .isEqualTo("rw-------");
     }
 
     @Test
     void keyReadableByOthersIsRejected() throws Exception {
-        TrackerKey.in(folder, KeyPair.generate(new SecureRandom()));
-        Files.setPosixFilePermissions(folder.resolve("tracker.key"), PosixFilePermissions.fromString("rw-r-----"));
+        TrackerKey.in(directory, KeyPair.generate(new SecureRandom()));
+        Files.setPosixFilePermissions(directory.resolve("tracker.key"), PosixFilePermissions.fromString("rw-r-----"));
 
         assertThatExceptionOfType(CommandFailed.class)
-                .isThrownBy(() -> TrackerKey.in(folder, KeyPair.generate(new SecureRandom())))
+                .isThrownBy(() -> TrackerKey.in(directory, KeyPair.generate(new SecureRandom())))
                 .withMessageContaining("chmod 600");
     }
 
     @Test
     void damagedKeyIsNotReplaced() throws Exception {
-        TrackerKey.in(folder, KeyPair.generate(new SecureRandom()));
-        Files.writeString(folder.resolve("tracker.key"), "nonsense");
+        TrackerKey.in(directory, KeyPair.generate(new SecureRandom()));
+        Files.writeString(directory.resolve("tracker.key"), "nonsense");
 
         assertThatExceptionOfType(CommandFailed.class)
-                .isThrownBy(() -> TrackerKey.in(folder, KeyPair.generate(new SecureRandom())))
+                .isThrownBy(() -> TrackerKey.in(directory, KeyPair.generate(new SecureRandom())))
                 .withMessageContaining("tracker.key");
     }
 }

@@ -59,12 +59,12 @@ public final class ReportFiles {
     }
 
     /** Writes all files and returns their names; the PNG is left out if this machine has no font. */
-    public List<String> write(Path folder) throws IOException {
-        Files.writeString(folder.resolve(HTML), html());
-        Files.writeString(folder.resolve(SVG), svg());
-        Files.writeString(folder.resolve(CSV), csv());
-        Files.writeString(folder.resolve(LATEX), latex());
-        boolean hasPng = writePng(folder.resolve(PNG));
+    public List<String> write(Path directory) throws IOException {
+        Files.writeString(directory.resolve(HTML), html());
+        Files.writeString(directory.resolve(SVG), svg());
+        Files.writeString(directory.resolve(CSV), csv());
+        Files.writeString(directory.resolve(LATEX), latex());
+        boolean hasPng = writePng(directory.resolve(PNG));
         return NAMES.stream().filter(name -> hasPng || !name.equals(PNG)).toList();
     }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.kindling.files.ScratchFolder;
+import org.kindling.files.ScratchDirectory;
 
 /** Started processes and temporary directories, which must not outlive this process. */
 public final class Leftovers {
@@ -46,6 +46,6 @@ public final class Leftovers {
     public static void remove() {
         PROCESSES.forEach(Process::destroyForcibly);
         PROCESSES.forEach(process -> process.onExit().join());
-        ScratchFolder.closeAll();
+        ScratchDirectory.closeAll();
     }
 }

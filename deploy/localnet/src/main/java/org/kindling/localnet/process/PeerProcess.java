@@ -22,7 +22,7 @@ public record PeerProcess(Process process) {
      *
      * @param mainClass main class of the command
      */
-    public static PeerProcess start(String mainClass, Path folder, List<String> arguments) {
+    public static PeerProcess start(String mainClass, Path directory, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx256m");
@@ -39,16 +39,16 @@ public record PeerProcess(Process process) {
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.add(mainClass);
         command.addAll(arguments);
-        File log = folder.resolve("peer.log").toFile();
+        File log = directory.resolve("peer.log").toFile();
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             if (log.exists()) {
-                Files.move(log.toPath(), folder.resolve("peer.log.old"), StandardCopyOption.REPLACE_EXISTING);
+                Files.move(log.toPath(), directory.resolve("peer.log.old"), StandardCopyOption.REPLACE_EXISTING);
             }
             return new PeerProcess(Leftovers.start(
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log)));
         } catch (IOException e) {
-            throw new StartFailed("cannot start a process for the peer in " + folder + ": " + e.getMessage(), e);
+            throw new StartFailed("cannot start a process for the peer in " + directory + ": " + e.getMessage(), e);
         }
     }
 

@@ -31,12 +31,12 @@ public final class RunningPeer implements AutoCloseable {
 
     private final PeerNode node;
     private final ApiServer api;
-    private final Path folder;
+    private final Path directory;
 
-    private RunningPeer(PeerNode node, ApiServer api, Path folder) {
+    private RunningPeer(PeerNode node, ApiServer api, Path directory) {
         this.node = node;
         this.api = api;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     /**
@@ -46,15 +46,15 @@ public final class RunningPeer implements AutoCloseable {
      */
     public static RunningPeer start(Facilities facilities, PeerOptions options, ApiAddress apiAt) {
         PeerNode node = startNode(facilities, options);
-        Path url = options.folder().resolve(API_FILE);
+        Path url = options.directory().resolve(API_FILE);
         try {
             Files.deleteIfExists(url);
             ApiServer api = Await.result(
-                    RememberedPort.in(options.folder().resolve("api.port"))
+                    RememberedPort.in(options.directory().resolve("api.port"))
                             .listen(apiAt.port(), port -> serve(facilities, node, apiAt.on(port)), ApiServer::port),
                     "cannot serve the API at " + apiAt.host() + ":" + apiAt.port());
             Files.writeString(url, api.url() + "\n", StandardCharsets.US_ASCII);
-            return new RunningPeer(node, api, options.folder());
+            return new RunningPeer(node, api, options.directory());
         } catch (StartFailed e) {
             Await.result(node.close(), "the peer did not stop");
             throw explained(e, "--api-listen", apiAt.host(), apiAt.port());
@@ -68,7 +68,7 @@ public final class RunningPeer implements AutoCloseable {
         try {
             return Await.result(
                     PeerNode.start(facilities, options),
-                    "the peer in " + options.folder() + " did not start",
+                    "the peer in " + options.directory() + " did not start",
                     START_SECONDS_MAX);
         } catch (StartFailed e) {
             throw explained(e, "--listen", options.host(), options.port());
@@ -92,8 +92,8 @@ public final class RunningPeer implements AutoCloseable {
         return node;
     }
 
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     public String apiUrl() {
@@ -131,7 +131,7 @@ public final class RunningPeer implements AutoCloseable {
     /** Rationale: another program may listen on the port next, and must not receive requests for this peer. */
     private void deleteApiFile() {
         try {
-            Files.deleteIfExists(folder.resolve(API_FILE));
+            Files.deleteIfExists(directory.resolve(API_FILE));
         } catch (IOException e) {
             LOG.warn("cannot delete {}, which contains an outdated address: {}", API_FILE, e.getMessage());
         }

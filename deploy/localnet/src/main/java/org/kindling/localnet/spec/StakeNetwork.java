@@ -148,18 +148,18 @@ public final class StakeNetwork {
     }
 
     /** Key file of operator {@code number}, counted from 1. */
-    public static Path operatorFile(Path folder, int number) {
-        return folder.resolve("operator-" + number + ".wallet");
+    public static Path operatorFile(Path directory, int number) {
+        return directory.resolve("operator-" + number + ".wallet");
     }
 
     /** Key file of validator {@code number}, counted from 1. */
-    public static Path keyFile(Path folder, int number) {
-        return folder.resolve("validator-" + number + ".wallet");
+    public static Path keyFile(Path directory, int number) {
+        return directory.resolve("validator-" + number + ".wallet");
     }
 
-    public static void writeKeys(Path folder, List<KeyPair> keys) {
+    public static void writeKeys(Path directory, List<KeyPair> keys) {
         for (int i = 0; i < keys.size(); i++) {
-            WalletFile.create(keyFile(folder, i + 1), keys.get(i));
+            WalletFile.create(keyFile(directory, i + 1), keys.get(i));
         }
     }
 }

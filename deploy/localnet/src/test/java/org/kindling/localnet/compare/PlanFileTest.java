@@ -20,10 +20,10 @@ import org.kindling.peer.lab.compare.FailurePlan.Kind;
 
 final class PlanFileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private FailurePlan read(String text) throws IOException {
-        Path file = folder.resolve("mine.yaml");
+        Path file = directory.resolve("mine.yaml");
         Files.writeString(file, text);
         return PlanFile.read(file.toString());
     }
@@ -103,7 +103,7 @@ final class PlanFileTest {
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
     void encodingCaseAndTrailingBlanksMakeNoDifference(String charset) throws IOException {
         String text = "title: Пауза\nseconds: 60\nevents:\n  - {at: 5, spend: twice}\n  - {at: 9, kill: servers}\n";
-        Path file = folder.resolve("mine.YAML");
+        Path file = directory.resolve("mine.YAML");
         Files.writeString(
                 file,
                 text.toUpperCase(Locale.ROOT).replace("ПАУЗА", "Пауза").replace("\n", " \t\r\n"),

@@ -37,13 +37,13 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
         if (!view.spec().voting().isOn()) {
             return Optional.empty();
         }
-        Optional<SigningKeyFile> recorded = SigningKeyFile.in(options.folder());
+        Optional<SigningKeyFile> recorded = SigningKeyFile.in(options.directory());
         Optional<AbsentKey> absent = find(recorded, options, view);
         SigningKeyFile present = new SigningKeyFile(
                 view.ownValidator().key(), options.production().wallet().map(Path::toString));
         if (absent.isEmpty() && !recorded.equals(Optional.of(present))) {
             try {
-                present.writeTo(options.folder());
+                present.writeTo(options.directory());
             } catch (IOException e) {
                 LOG.debug("cannot record the signing key, which only makes advice more exact: {}", e.getMessage());
             }
@@ -62,7 +62,7 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
                             Optional.of(last.key()),
                             last.wallet().filter(path -> new File(path).isFile()),
                             own.signed().target(),
-                            options.folder()));
+                            options.directory()));
         }
         boolean mayHaveVotedItself = options.production().validator().isPresent()
                 || own.isGuilty()
@@ -70,7 +70,7 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
         return mayHaveVotedItself
                 ? Optional.empty()
                 : Optional.of(new AbsentKey(
-                        Optional.empty(), Optional.empty(), own.signed().target(), options.folder()));
+                        Optional.empty(), Optional.empty(), own.signed().target(), options.directory()));
     }
 
     private static boolean isCounted(PublicKey key, PeerView view) {

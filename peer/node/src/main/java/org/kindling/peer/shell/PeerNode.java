@@ -31,7 +31,7 @@ import org.kindling.peer.shell.diagnosis.LoneMinerWarning;
 import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
-import org.kindling.peer.shell.disk.store.OpenFolder;
+import org.kindling.peer.shell.disk.store.OpenDirectory;
 import org.kindling.peer.shell.net.AddressWatch;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.Transport;
@@ -65,7 +65,7 @@ public final class PeerNode implements PeerAccess {
     private final Facilities facilities;
     private final Context context;
     private final ShellLimits limits;
-    private final OpenFolder openFolder;
+    private final OpenDirectory openDirectory;
     private final NodeId node;
     private final MonotonicClock clock = MonotonicClock.ofThisMachine();
     private final FactPublisher publisher;
@@ -97,39 +97,44 @@ public final class PeerNode implements PeerAccess {
             Facilities facilities,
             Context context,
             ShellLimits limits,
-            OpenFolder openFolder,
+            OpenDirectory openDirectory,
             SeedOptions seedOptions) {
         this.facilities = facilities;
         this.context = context;
         this.limits = limits;
-        this.openFolder = openFolder;
-        this.node = openFolder.node();
+        this.openDirectory = openDirectory;
+        this.node = openDirectory.node();
         this.publisher = new FactPublisher(node);
         this.pendingSubmissions = new PendingSubmissions(limits.submissionsMax());
         this.transport = new Transport(
                 facilities.vertx(),
                 context,
-                openFolder.key(),
-                openFolder.spec().announcedId().magic(),
+                openDirectory.key(),
+                openDirectory.spec().announcedId().magic(),
                 limits.net(),
                 facilities.workers().urgent(),
                 facilities.wayOut(),
                 clock::now,
                 this::receive);
         this.disk = new DiskWriter(
-                openFolder.store(),
+                openDirectory.store(),
                 facilities.workers().disks(),
                 task -> facilities.vertx().setTimer(INDEX_PAUSE_MILLIS, over -> task.run()),
                 limits.questionsMax(),
                 this::post,
                 this::workThrew);
         this.seeds = new SeedClient(
-                facilities.vertx(), context, openFolder.spec().announcedId(), node, seedOptions, facilities.wayOut());
+                facilities.vertx(),
+                context,
+                openDirectory.spec().announcedId(),
+                node,
+                seedOptions,
+                facilities.wayOut());
         this.standIn = new StandInTracker(
-                facilities.vertx(), transport, openFolder.spec().announcedId(), openFolder.key());
+                facilities.vertx(), transport, openDirectory.spec().announcedId(), openDirectory.key());
         this.actionExecutor = new ActionExecutor(
                 facilities, transport, seeds, standIn, disk, this::post, this::handle, this::workThrew);
-        this.waits = new EventWaits(openFolder.spec().blockIntervalMillis());
+        this.waits = new EventWaits(openDirectory.spec().blockIntervalMillis());
         this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
         transport.onSameKey(this::sameKeyProven);
@@ -147,7 +152,7 @@ public final class PeerNode implements PeerAccess {
 
     @Override
     public NetworkSpec spec() {
-        return openFolder.spec();
+        return openDirectory.spec();
     }
 
     /** Whether other peers can connect to it. */
@@ -162,7 +167,7 @@ public final class PeerNode implements PeerAccess {
 
     /** The bearer token that authorises changes through the API. */
     public String apiToken() {
-        return openFolder.apiToken();
+        return openDirectory.apiToken();
     }
 
     /** Completes when the peer has stopped; fails if it stopped because of an error. */
@@ -250,7 +255,8 @@ public final class PeerNode implements PeerAccess {
     @Override
     public Optional<DiskHealth> diskHealth() {
         return Optional.of(new DiskHealth(
-                openFolder.store().index().progress(), openFolder.reports().summary()));
+                openDirectory.store().index().progress(),
+                openDirectory.reports().summary()));
     }
 
     @Override
@@ -338,7 +344,7 @@ public final class PeerNode implements PeerAccess {
 
     void start(Peer core, PeerOptions options, Optional<AbsentKey> absent) {
         absentKey = absent;
-        isMining = options.production().makesBlocks(openFolder.spec().rules());
+        isMining = options.production().makesBlocks(openDirectory.spec().rules());
         loop.start(core);
         signerRecorder = SignerRecorder.start(facilities, options, core.view());
         if (options.production().isTakingOver()) {
@@ -361,7 +367,7 @@ public final class PeerNode implements PeerAccess {
     private void retryIndex(long timer) {
         if (isEnding) {
             facilities.vertx().cancelTimer(timer);
-        } else if (openFolder.store().index().progress().phase() != IndexProgress.Phase.FOLLOWING) {
+        } else if (openDirectory.store().index().progress().phase() != IndexProgress.Phase.FOLLOWING) {
             disk.follow(loop.view().head().block());
         }
     }
@@ -393,7 +399,7 @@ public final class PeerNode implements PeerAccess {
         if (duplicateNode.isNewlySeen(fact, clock.now(), this::isLinked)) {
             warnOfDuplicate();
         }
-        if (openFolder.spec().rules() instanceof NetworkSpec.Rules.ProofOfWork) {
+        if (openDirectory.spec().rules() instanceof NetworkSpec.Rules.ProofOfWork) {
             loneMinerWarning
                     .warning(fact, () -> loop.view().neighbourhood())
                     .ifPresent(line -> LOG.warn("{} {}", node.shortHex(), line));
@@ -452,7 +458,7 @@ public final class PeerNode implements PeerAccess {
                 .vertx()
                 .executeBlocking(
                         () -> {
-                            openFolder.folder().close();
+                            openDirectory.directory().close();
                             return null;
                         },
                         false);

@@ -17,10 +17,11 @@ import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
- * All options of one peer; only the folder is required.
+ * All options of one peer; only the directory is required.
  *
  * @param folder data directory; created if missing
- * @param spec the network; if empty, the one of the folder, or else the one of the capsule, fetched from the peers and
+ * @param spec the network; if empty, the one of the directory, or else the one of the capsule, fetched from the peers
+ *     and
  *     trackers it names
  * @param capsule an invitation; its trackers and bootstrap peers are used in addition to those named here
  * @param host address to listen on
@@ -32,7 +33,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * @param doors bootstrap peers to connect to
  * @param trackerService whether to answer tracker announces at the peer's own port
  * @param production how the peer takes part in making blocks
- * @param nodeKey the key that identifies the peer, if the folder has it encrypted
+ * @param nodeKey the key that identifies the peer, if the directory has it encrypted
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record PeerOptions(
@@ -67,7 +68,7 @@ public record PeerOptions(
         records = List.copyOf(records);
     }
 
-    /** For a folder whose node key is not encrypted. */
+    /** For a directory whose node key is not encrypted. */
     public PeerOptions(
             Path folder,
             Optional<NetworkSpec> spec,
@@ -124,6 +125,11 @@ public record PeerOptions(
                 AGENT,
                 Limits.standard(),
                 ShellLimits.standard());
+    }
+
+    /** The data directory: {@link #folder} under the name that the manual uses. */
+    public Path directory() {
+        return folder;
     }
 
     public PeerOptions of(NetworkSpec network) {
@@ -209,7 +215,7 @@ public record PeerOptions(
         return with(to -> to.production = production.takingOver());
     }
 
-    /** Opens a folder whose node key is encrypted. */
+    /** Opens a directory whose node key is encrypted. */
     public PeerOptions unlockedWith(KeyPair key) {
         return with(to -> to.nodeKey = Optional.of(key));
     }

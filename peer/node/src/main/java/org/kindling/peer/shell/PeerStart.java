@@ -25,7 +25,7 @@ import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.CredentialFile;
-import org.kindling.peer.shell.disk.store.OpenFolder;
+import org.kindling.peer.shell.disk.store.OpenDirectory;
 import org.kindling.peer.shell.disk.store.RememberedPort;
 import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.protocol.MalformedException;
@@ -55,15 +55,15 @@ record PeerStart(Facilities facilities, PeerOptions options) {
      * If the start fails, everything is closed cleanly before the future fails: the caller may then end the process.
      */
     Future<PeerNode> start() {
-        return blocking(() -> OpenFolder.open(options.folder(), options.nodeKey()))
+        return blocking(() -> OpenDirectory.open(options.directory(), options.nodeKey()))
                 .compose(locked -> network(locked)
                         .compose(spec -> blocking(() -> open(locked, spec)))
-                        .recover(failure -> closed(locked.folder(), failure)))
+                        .recover(failure -> closed(locked.directory(), failure)))
                 .compose(this::deploy);
     }
 
     /** Validates the options against the network before anything is written. */
-    private OpenFolder open(OpenFolder.Locked locked, NetworkSpec spec) throws IOException {
+    private OpenDirectory open(OpenDirectory.Locked locked, NetworkSpec spec) throws IOException {
         rewardAddress(spec, locked.key());
         return locked.open(spec, facilities.workers().background());
     }
@@ -88,7 +88,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         return options.production().validator().orElse(node);
     }
 
-    private Future<NetworkSpec> network(OpenFolder.Locked locked) {
+    private Future<NetworkSpec> network(OpenDirectory.Locked locked) {
         Optional<NetworkSpec> known = options.spec().or(locked::network);
         if (known.isPresent()) {
             return networkMismatch(known.get())
@@ -97,7 +97,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         }
         return options.capsule()
                 .map(this::fetchSpec)
-                .orElseGet(() -> Future.failedFuture(locked.folder().whyNoNetwork()));
+                .orElseGet(() -> Future.failedFuture(locked.directory().whyNoNetwork()));
     }
 
     private Future<NetworkSpec> fetchSpec(Capsule capsule) {
@@ -106,31 +106,32 @@ record PeerStart(Facilities facilities, PeerOptions options) {
     }
 
     /**
-     * The error if the capsule belongs to another network than the folder: its trackers and peers would be of no use.
+     * The error if the capsule belongs to another network than the directory: its trackers and peers would be of no
+     * use.
      */
     private Optional<String> networkMismatch(NetworkSpec spec) {
         return options.capsule()
                 .filter(capsule -> !capsule.network().equals(spec.id()))
-                .map(capsule -> "the capsule is for network " + capsule.network() + ", but " + options.folder()
+                .map(capsule -> "the capsule is for network " + capsule.network() + ", but " + options.directory()
                         + " is for network '" + spec.name() + "' (" + spec.id() + "); choose another data directory");
     }
 
-    private Future<PeerNode> deploy(OpenFolder openFolder) {
-        PeerVerticle verticle = new PeerVerticle(openFolder);
+    private Future<PeerNode> deploy(OpenDirectory openDirectory) {
+        PeerVerticle verticle = new PeerVerticle(openDirectory);
         return facilities
                 .vertx()
                 .deployVerticle(verticle)
                 .map(deployed -> verticle.node())
-                .recover(failure -> closed(openFolder::close, failure));
+                .recover(failure -> closed(openDirectory::close, failure));
     }
 
     /** The verticle a peer runs in: undeployed when the peer stops, and stops the peer when Vert.x closes. */
     private final class PeerVerticle implements Deployable {
-        private final OpenFolder openFolder;
+        private final OpenDirectory openDirectory;
         private @Nullable PeerNode node;
 
-        PeerVerticle(OpenFolder openFolder) {
-            this.openFolder = openFolder;
+        PeerVerticle(OpenDirectory openDirectory) {
+            this.openDirectory = openDirectory;
         }
 
         PeerNode node() {
@@ -146,12 +147,12 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                     facilities,
                     context,
                     options.shellLimits(),
-                    openFolder,
+                    openDirectory,
                     options.seeds()
                             .withDhtNodes(doors().stream().map(Door::endpoint).toList()));
             node = created;
             return listening(created)
-                    .compose(bound -> blocking(() -> restored(openFolder, bound, created.now())))
+                    .compose(bound -> blocking(() -> restored(openDirectory, bound, created.now())))
                     .map(restored -> {
                         created.start(restored.core(), options, restored.absentKey());
                         return restored;
@@ -160,7 +161,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
 
         private Future<Endpoint> listening(PeerNode created) {
             return options.isListening()
-                    ? RememberedPort.in(options.folder().resolve(PORT_FILE))
+                    ? RememberedPort.in(options.directory().resolve(PORT_FILE))
                             .listen(options.port(), port -> created.listen(options.host(), port), Endpoint::port)
                     : Future.succeededFuture(created.endpoint());
         }
@@ -173,9 +174,9 @@ record PeerStart(Facilities facilities, PeerOptions options) {
 
     private record Restored(Peer core, Optional<AbsentKey> absentKey) {}
 
-    private Restored restored(OpenFolder openFolder, Endpoint bound, Instant now) throws IOException {
-        RecoveredState recovered = recoveredState(openFolder);
-        Peer core = new Peer(setup(openFolder, bound), recovered, now);
+    private Restored restored(OpenDirectory openDirectory, Endpoint bound, Instant now) throws IOException {
+        RecoveredState recovered = recoveredState(openDirectory);
+        Peer core = new Peer(setup(openDirectory, bound), recovered, now);
         long stored = highestViable(recovered.headers(), core.view());
         long height = core.view().head().height().value();
         if (stored - height > SIDE_BRANCH_BLOCKS) {
@@ -183,23 +184,24 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                     + " are usable: the next one is damaged, or was written by a version with other rules";
             if (options.production().validator().isPresent()
                     && !options.production().isTakingOver()) {
-                throw new IOException(loss + "; nothing was changed. Start the version that wrote '" + options.folder()
-                        + "', or leave out --validator to fetch the blocks from other peers, or add --take-over to vote"
-                        + " on the chain that ends at height " + height);
+                throw new IOException(
+                        loss + "; nothing was changed. Start the version that wrote '" + options.directory()
+                                + "', or leave out --validator to fetch the blocks from other peers, or add --take-over to vote"
+                                + " on the chain that ends at height " + height);
             }
             LOG.warn(
                     "{} {}; the others are fetched again from other peers",
-                    openFolder.node().shortHex(),
+                    openDirectory.node().shortHex(),
                     loss);
             if (recovered.signatures() == Signatures.ON_DISK
-                    && core.view().presence(openFolder.key().publicKey()).isValidator()
+                    && core.view().presence(openDirectory.key().publicKey()).isValidator()
                     && !options.production().isTakingOver()) {
                 // A node key cannot be left out, so it waits as after a restored backup.
                 core = new Peer(
-                        setup(openFolder, bound), recovered.with(recovered.lastSigned(), Signatures.MISSING), now);
+                        setup(openDirectory, bound), recovered.with(recovered.lastSigned(), Signatures.MISSING), now);
             }
         }
-        return new Restored(core, absentKey(openFolder, core.view()));
+        return new Restored(core, absentKey(openDirectory, core.view()));
     }
 
     /**
@@ -223,31 +225,31 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         return highest;
     }
 
-    private Optional<AbsentKey> absentKey(OpenFolder openFolder, PeerView view) throws IOException {
+    private Optional<AbsentKey> absentKey(OpenDirectory openDirectory, PeerView view) throws IOException {
         Optional<AbsentKey> absent = AbsentKey.atStart(options, view);
         if (absent.isPresent()) {
             if (options.production().isTakingOver()
                     && options.production().validator().isEmpty()) {
                 throw new IOException(
-                        "--take-over needs the key with which '" + options.folder() + "' has voted; add --validator "
+                        "--take-over needs the key with which '" + options.directory() + "' has voted; add --validator "
                                 + absent.get().wallet().map(ShellQuoting::word).orElse("FILE"));
             }
             LOG.warn(
                     "{} {}; {}",
-                    openFolder.node().shortHex(),
+                    openDirectory.node().shortHex(),
                     absent.get().words(),
                     absent.get().remedy(view));
         }
         return absent;
     }
 
-    private RecoveredState recoveredState(OpenFolder openFolder) throws IOException {
-        RecoveredState recovered = openFolder.store().recoveredState();
+    private RecoveredState recoveredState(OpenDirectory openDirectory) throws IOException {
+        RecoveredState recovered = openDirectory.store().recoveredState();
 
         LastSigned known = recovered.lastSigned();
         Optional<SignerFile> ahead = signerRecord()
-                .filter(record -> record.isAheadOf(openFolder.spec().id(), openFolder.node(), known));
-        boolean isBackup = BackupMark.in(options.folder()).isValid(known);
+                .filter(record -> record.isAheadOf(openDirectory.spec().id(), openDirectory.node(), known));
+        boolean isBackup = BackupMark.in(options.directory()).isValid(known);
         if (options.production().isTakingOver()) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
             return recovered.with(known.withoutTwin(), isComplete ? Signatures.ON_DISK : Signatures.ABANDONED);
@@ -262,14 +264,14 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         return file.isPresent() ? SignerFile.read(file.get()) : Optional.empty();
     }
 
-    private PeerSetup setup(OpenFolder openFolder, Endpoint bound) throws IOException {
+    private PeerSetup setup(OpenDirectory openDirectory, Endpoint bound) throws IOException {
         List<String> trackers = new ArrayList<>(options.trackers());
         options.capsule().map(Capsule::trackers).orElse(List.of()).stream()
                 .filter(url -> !trackers.contains(url))
                 .forEach(trackers::add);
         return new PeerSetup(
-                openFolder.spec(),
-                openFolder.key(),
+                openDirectory.spec(),
+                openDirectory.key(),
                 options.limits(),
                 advertised(bound),
                 openPort(bound),
@@ -278,21 +280,21 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                 doors(),
                 options.records(),
                 options.trackerService(),
-                options.production().makesBlocks(openFolder.spec().rules()),
-                validator(openFolder.key()),
-                rewardAddress(openFolder.spec(), openFolder.key()),
+                options.production().makesBlocks(openDirectory.spec().rules()),
+                validator(openDirectory.key()),
+                rewardAddress(openDirectory.spec(), openDirectory.key()),
                 options.agent(),
-                credential(openFolder),
+                credential(openDirectory),
                 new SecureRandom(),
-                openFolder.store().archive());
+                openDirectory.store().archive());
     }
 
     /** The credential of the invitation named at this start, which is kept, or of the one before. */
-    private Optional<Credential> credential(OpenFolder openFolder) throws IOException {
-        CredentialFile file = new CredentialFile(options.folder(), openFolder.reports());
+    private Optional<Credential> credential(OpenDirectory openDirectory) throws IOException {
+        CredentialFile file = new CredentialFile(options.directory(), openDirectory.reports());
         Optional<Credential> fresh = options.capsule()
                 .flatMap(Capsule::invitation)
-                .map(invitation -> invitation.credentialOf(openFolder.key().publicKey()));
+                .map(invitation -> invitation.credentialOf(openDirectory.key().publicKey()));
         if (fresh.isPresent()) {
             file.keep(fresh.get());
             return fresh;

@@ -29,18 +29,18 @@ final class SignerRecorder {
     private final Vertx vertx;
     private final Executor disks;
     private final Path file;
-    private final Path folder;
+    private final Path directory;
     private final PeerView peer;
     private final long timer;
     private @Nullable LastSigned recorded;
     private volatile boolean isFailing;
     private Future<Void> writing = Future.succeededFuture();
 
-    private SignerRecorder(Facilities facilities, Path file, Path folder, PeerView peer) {
+    private SignerRecorder(Facilities facilities, Path file, Path directory, PeerView peer) {
         this.vertx = facilities.vertx();
         this.disks = facilities.workers().disks();
         this.file = file;
-        this.folder = folder.toAbsolutePath();
+        this.directory = directory.toAbsolutePath();
         this.peer = peer;
         this.timer = vertx.setPeriodic(INTERVAL_MILLIS, fired -> update(false));
     }
@@ -49,7 +49,7 @@ final class SignerRecorder {
     static Optional<SignerRecorder> start(Facilities facilities, PeerOptions options, PeerView peer) {
         Optional<SignerRecorder> recorder = options.production()
                 .signerRecord()
-                .map(file -> new SignerRecorder(facilities, file, options.folder(), peer));
+                .map(file -> new SignerRecorder(facilities, file, options.directory(), peer));
         recorder.ifPresent(started -> started.update(options.production().isTakingOver()));
         return recorder;
     }
@@ -63,7 +63,7 @@ final class SignerRecorder {
         }
         recorded = own.signed();
         Optional<LastSigned> slots = Optional.of(own.signed()).filter(signed -> !signed.equals(LastSigned.NOTHING));
-        SignerFile record = new SignerFile(peer.network().hex(), peer.node().hex(), folder.toString(), slots);
+        SignerFile record = new SignerFile(peer.network().hex(), peer.node().hex(), directory.toString(), slots);
         writing = writing.transform(before -> Future.fromCompletionStage(
                 CompletableFuture.runAsync(() -> write(record), disks), vertx.getOrCreateContext()));
     }

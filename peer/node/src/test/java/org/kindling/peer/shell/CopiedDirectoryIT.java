@@ -21,19 +21,21 @@ import org.kindling.tracker.TrackerOptions;
 /** Two real peers with one node key, and no third one. */
 final class CopiedDirectoryIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final PeerNetworkFixture network = new PeerNetworkFixture();
 
     private PeerOptions original() {
-        return network.options(folder.resolve("original")).mining();
+        return network.options(directory.resolve("original")).mining();
     }
 
     /** Of the first run of the original, whose record is then the older one: a restart skips sequence numbers. */
     private PeerOptions copied() throws IOException {
-        Path copy = Files.createDirectory(folder.resolve("copy"));
+        Path copy = Files.createDirectory(directory.resolve("copy"));
         Files.copy(
-                original().folder().resolve("node.key"), copy.resolve("node.key"), StandardCopyOption.COPY_ATTRIBUTES);
+                original().directory().resolve("node.key"),
+                copy.resolve("node.key"),
+                StandardCopyOption.COPY_ATTRIBUTES);
         return network.options(copy).mining();
     }
 

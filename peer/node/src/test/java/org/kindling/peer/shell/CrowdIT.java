@@ -17,17 +17,17 @@ final class CrowdIT {
     private static final int PEERS = 50;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void fiftyPeersInOneProcessFindEachOtherAndAgree() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode miner =
-                    network.start(network.options(folder.resolve("miner")).mining());
+                    network.start(network.options(directory.resolve("miner")).mining());
             List<PeerNode> crowd = new ArrayList<>();
             for (int i = 1; i < PEERS; i++) {
-                crowd.add(network.start(
-                        network.options(folder.resolve("peer" + i)).knowing(List.of(PeerNetworkFixture.door(miner)))));
+                crowd.add(network.start(network.options(directory.resolve("peer" + i))
+                        .knowing(List.of(PeerNetworkFixture.door(miner)))));
             }
 
             settle(crowd.get(PEERS / 2).submit(network.payment(0)));

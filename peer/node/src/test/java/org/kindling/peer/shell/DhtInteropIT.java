@@ -44,17 +44,17 @@ final class DhtInteropIT {
         """;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private PeerNode start(PeerNetworkFixture network, String name, Endpoint... known) throws Exception {
-        return network.start(network.options(folder.resolve(name))
+        return network.start(network.options(directory.resolve(name))
                 .seeking(SeedOptions.of(Seed.DHT).withDhtNodes(List.of(known))));
     }
 
     @Test
     void libtorrentFindsPeersAndIntroducesAnotherOne() throws Exception {
         assertThat(PYTHON).as("apt-get install python3-libtorrent").isExecutable();
-        Path said = folder.resolve("said");
+        Path said = directory.resolve("said");
         int port = FreePort.take();
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode first = start(network, "first");

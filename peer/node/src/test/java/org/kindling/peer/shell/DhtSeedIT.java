@@ -18,10 +18,10 @@ import org.kindling.protocol.identity.Endpoint;
 @Tag("processes")
 final class DhtSeedIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private PeerNode start(PeerNetworkFixture network, String name, Endpoint... known) throws Exception {
-        return network.start(network.options(folder.resolve(name))
+        return network.start(network.options(directory.resolve(name))
                 .seeking(SeedOptions.of(Seed.DHT).withDhtNodes(List.of(known))));
     }
 
@@ -71,7 +71,7 @@ final class DhtSeedIT {
             PeerNode first = start(network, "first");
             start(network, "second", first.endpoint());
 
-            PeerNode quiet = network.start(network.options(folder.resolve("quiet"))
+            PeerNode quiet = network.start(network.options(directory.resolve("quiet"))
                     .seeking(SeedOptions.of(Seed.DHT).withDhtNodes(List.of(first.endpoint())))
                     .notListening());
 

@@ -22,7 +22,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.diagnosis.EventName;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
@@ -42,7 +42,7 @@ final class DiskWriterTest {
     private static final int QUESTIONS_MAX = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final ArrayDeque<Runnable> pool = new ArrayDeque<>();
     private final List<String> happened = new ArrayList<>();
@@ -50,12 +50,12 @@ final class DiskWriterTest {
     private final ArrayDeque<Runnable> deeds = new ArrayDeque<>();
 
     private final List<Throwable> bugs = new ArrayList<>();
-    private PeerFolder home;
+    private DataDirectory home;
     private DiskWriter disk;
 
     @BeforeEach
     void open() throws IOException {
-        home = PeerFolder.open(folder, report -> {});
+        home = DataDirectory.open(directory, report -> {});
         disk = owner(store());
     }
 
@@ -136,7 +136,7 @@ final class DiskWriterTest {
         assertThat(killed.succeeded()).isTrue();
         assertThat(question.cause()).isInstanceOf(PeerStopped.class);
         assertThat(happened).containsExactly("Persisted token=1");
-        assertThat(folder.resolve("index.clean")).doesNotExist();
+        assertThat(directory.resolve("index.clean")).doesNotExist();
         assertThat(sequenceKept()).isEqualTo(1);
     }
 
@@ -147,7 +147,7 @@ final class DiskWriterTest {
         disk.close();
         runPool();
 
-        assertThat(folder.resolve("index.clean")).isRegularFile();
+        assertThat(directory.resolve("index.clean")).isRegularFile();
     }
 
     @Test
@@ -168,7 +168,7 @@ final class DiskWriterTest {
 
         assertThat(closed.succeeded()).isTrue();
         assertThat(bugs).isEmpty();
-        assertThat(Files.exists(folder.resolve("own.log"))).isTrue();
+        assertThat(Files.exists(directory.resolve("own.log"))).isTrue();
     }
 
     private Store store() throws IOException {

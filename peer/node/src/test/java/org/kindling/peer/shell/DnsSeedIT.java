@@ -27,7 +27,7 @@ final class DnsSeedIT {
     private static final int LISTED = 40;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private PeerNetworkFixture network;
     private DnsResponder dns;
@@ -45,13 +45,14 @@ final class DnsSeedIT {
     }
 
     private PeerNode first() throws Exception {
-        PeerNode first = network.start(network.options(folder.resolve("first")).mining());
+        PeerNode first =
+                network.start(network.options(directory.resolve("first")).mining());
         until(first, view -> !view.self().isExpiredAt(System.currentTimeMillis()));
         return first;
     }
 
     private PeerNode seeker(Seed seed) throws Exception {
-        return network.start(network.options(folder.resolve("seeker"))
+        return network.start(network.options(directory.resolve("seeker"))
                 .seeking(SeedOptions.of(seed).through(dns.endpoint())));
     }
 

@@ -18,13 +18,13 @@ import org.kindling.tracker.TrackerOptions;
 /** Vert.x numbers timers from 0, so a field for a timer that was never set must not be left at 0. */
 final class HostTimerIT {
     @Test
-    void peerAndTrackerLeaveTheFirstTimerOfTheirHostProgramAlone(@TempDir Path folder) throws Exception {
+    void peerAndTrackerLeaveTheFirstTimerOfTheirHostProgramAlone(@TempDir Path directory) throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             Vertx vertx = network.facilities.vertx();
             long own = vertx.setPeriodic(60_000, fired -> {});
             Tracker tracker =
                     settle(Tracker.start(vertx, TrackerOptions.standard().listeningOn("127.0.0.1", 0)));
-            PeerNode peer = network.start(network.options(folder)
+            PeerNode peer = network.start(network.options(directory)
                     .seeking(SeedOptions.of(Seed.DHT))
                     .asking(List.of(tracker.udpUrl().orElseThrow())));
             until(

@@ -16,7 +16,7 @@ import org.kindling.peer.shell.seed.SeedOptions;
 @Tag("processes")
 final class LanSeedIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private static PeerNode neighbour(PeerNetworkFixture network, Path home) throws Exception {
         return network.start(network.options(home).seeking(SeedOptions.of(Seed.LAN)));
@@ -33,8 +33,8 @@ final class LanSeedIT {
     @Test
     void peersFindEachOtherOnTheLocalNetwork() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode first = neighbour(network, folder.resolve("first"));
-            PeerNode second = neighbour(network, folder.resolve("second"));
+            PeerNode first = neighbour(network, directory.resolve("first"));
+            PeerNode second = neighbour(network, directory.resolve("second"));
 
             until(first, view -> view.links().size() == 1);
             until(second, view -> view.links().size() == 1);
@@ -48,9 +48,9 @@ final class LanSeedIT {
     void peersOfAnotherNetworkAreIgnored() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture();
                 PeerNetworkFixture elsewhere = new PeerNetworkFixture()) {
-            PeerNode stranger = neighbour(elsewhere, folder.resolve("stranger"));
-            PeerNode first = neighbour(network, folder.resolve("first"));
-            PeerNode second = neighbour(network, folder.resolve("second"));
+            PeerNode stranger = neighbour(elsewhere, directory.resolve("stranger"));
+            PeerNode first = neighbour(network, directory.resolve("first"));
+            PeerNode second = neighbour(network, directory.resolve("second"));
 
             until(first, view -> view.links().size() == 1);
             until(second, view -> view.links().size() == 1);
@@ -65,7 +65,7 @@ final class LanSeedIT {
     void aPeerThatDoesNotListenReportsWhyThisSeedIsUnused() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode quiet = network.start(
-                    network.options(folder).seeking(SeedOptions.of(Seed.LAN)).notListening());
+                    network.options(directory).seeking(SeedOptions.of(Seed.LAN)).notListening());
 
             until(quiet, view -> state(view).startsWith("silent"));
 

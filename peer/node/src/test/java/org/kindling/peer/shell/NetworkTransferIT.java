@@ -26,12 +26,12 @@ final class NetworkTransferIT {
     private static final int SHA_256_BYTES = 32;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theImportedPeerStartsAloneWithTheWholeLedgerAndContinuesWithOthers() throws Exception {
-        Path data = folder.resolve("peer");
-        Path file = folder.resolve("network");
+        Path data = directory.resolve("peer");
+        Path file = directory.resolve("network");
         try (PeerNetworkFixture network = PeerNetworkFixture.ofValidators(List.of(data))) {
             PeerNode validator = network.start(network.options(data).mining());
             Transaction payment = network.payment(0);
@@ -42,9 +42,9 @@ final class NetworkTransferIT {
             until(validator, view -> view.finality().lastHeight().value() > 2);
 
             NetworkFile.Summary exported = new NetworkExport(data, file).run(percent -> {});
-            new NetworkImport(file, folder.resolve("copy")).run(percent -> {});
+            new NetworkImport(file, directory.resolve("copy")).run(percent -> {});
 
-            PeerNode alone = network.start(PeerOptions.in(folder.resolve("copy")));
+            PeerNode alone = network.start(PeerOptions.in(directory.resolve("copy")));
             PeerView.Head head = settle(alone.ask(PeerView::head));
             assertThat(head.block()).isEqualTo(exported.block());
             boolean hasFinalBlocks =
@@ -55,11 +55,11 @@ final class NetworkTransferIT {
             assertThat(paid).isEqualTo(Amount.of(1_000));
             settle(alone.close());
             PeerNode together =
-                    network.start(PeerOptions.in(folder.resolve("copy")).knowing(List.of(door(validator))));
+                    network.start(PeerOptions.in(directory.resolve("copy")).knowing(List.of(door(validator))));
             until(together, view -> view.finality().lastHeight().value() > exported.height());
 
             forge(file, payment);
-            assertThatThrownBy(() -> new NetworkImport(file, folder.resolve("forged")).run(percent -> {}))
+            assertThatThrownBy(() -> new NetworkImport(file, directory.resolve("forged")).run(percent -> {}))
                     .isInstanceOf(NetworkFile.Invalid.class)
                     .hasMessageContaining("signature");
         }

@@ -18,11 +18,11 @@ final class PeerBackupIT {
     private static final int COPIES = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aPeerStartsFromTheCopyOfARunningOne() throws Exception {
-        Path data = folder.resolve("peer");
+        Path data = directory.resolve("peer");
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode miner = network.start(network.options(data).mining());
             for (int i = 1; i <= COPIES; i++) {
@@ -30,11 +30,11 @@ final class PeerBackupIT {
                 until(miner, view -> view.head().height().value() >= blocks);
                 PeerView.Head head = settle(miner.ask(PeerView::head));
 
-                new PeerBackup(data).copyTo(folder.resolve("copy-" + i), percent -> {});
+                new PeerBackup(data).copyTo(directory.resolve("copy-" + i), percent -> {});
 
-                assertThat(Files.getPosixFilePermissions(folder.resolve("copy-" + i + "/node.key")))
+                assertThat(Files.getPosixFilePermissions(directory.resolve("copy-" + i + "/node.key")))
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-                PeerNode restored = network.start(PeerOptions.in(folder.resolve("copy-" + i)));
+                PeerNode restored = network.start(PeerOptions.in(directory.resolve("copy-" + i)));
                 assertThat(restored.node()).isEqualTo(miner.node());
                 until(restored, view -> view.isOnBestChain(head.block()));
                 settle(restored.close());
@@ -44,12 +44,12 @@ final class PeerBackupIT {
 
     @Test
     void nothingIsOverwrittenOrLeftHalfDone() throws Exception {
-        Path none = Files.createDirectory(folder.resolve("none"));
+        Path none = Files.createDirectory(directory.resolve("none"));
 
-        assertThatThrownBy(() -> new PeerBackup(none).copyTo(folder.resolve("copy"), percent -> {}))
+        assertThatThrownBy(() -> new PeerBackup(none).copyTo(directory.resolve("copy"), percent -> {}))
                 .hasMessageContaining("is no data directory of a peer");
         assertThatThrownBy(() -> new PeerBackup(none).copyTo(none, percent -> {}))
                 .hasMessageContaining("none");
-        assertThat(folder).isDirectoryNotContaining(path -> path.toString().contains("copy"));
+        assertThat(directory).isDirectoryNotContaining(path -> path.toString().contains("copy"));
     }
 }

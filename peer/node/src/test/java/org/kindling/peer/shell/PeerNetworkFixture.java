@@ -51,18 +51,19 @@ public final class PeerNetworkFixture implements AutoCloseable {
         this.spec = spec;
     }
 
-    /** Proof of stake, with equal stakes for the peers of these folders. */
-    static PeerNetworkFixture ofValidators(List<Path> folders) throws IOException {
+    /** Proof of stake, with equal stakes for the peers of these directories. */
+    static PeerNetworkFixture ofValidators(List<Path> directories) throws IOException {
         List<Voting.Founder> founders = new ArrayList<>();
-        for (Path folder : folders) {
-            founders.add(ValidatorNetworkFixture.in(folder, 1_000));
+        for (Path directory : directories) {
+            founders.add(ValidatorNetworkFixture.in(directory, 1_000));
         }
         return new PeerNetworkFixture(ValidatorNetworkFixture.found(byWork(), founders));
     }
 
-    /** A private network: the peer of this folder is its validator, and {@link #RICH} its administrator. */
-    static PeerNetworkFixture privately(Path folder) throws IOException {
-        NetworkSpec open = ValidatorNetworkFixture.found(byWork(), List.of(ValidatorNetworkFixture.in(folder, 1_000)));
+    /** A private network: the peer of this directory is its validator, and {@link #RICH} its administrator. */
+    static PeerNetworkFixture privately(Path directory) throws IOException {
+        NetworkSpec open =
+                ValidatorNetworkFixture.found(byWork(), List.of(ValidatorNetworkFixture.in(directory, 1_000)));
         return new PeerNetworkFixture(open.with(new MembershipRules(
                 MembershipRules.Access.PRIVATE, Hash.sha256().bytes(), 1, List.of(RICH.publicKey()))));
     }
@@ -89,9 +90,11 @@ public final class PeerNetworkFixture implements AutoCloseable {
         return KeyPair.fromSeed(Bytes.wrap(seed));
     }
 
-    PeerOptions options(Path folder) {
+    PeerOptions options(Path directory) {
         Limits limits = Limits.standard();
-        return PeerOptions.in(folder).of(spec).within(limits.withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500)));
+        return PeerOptions.in(directory)
+                .of(spec)
+                .within(limits.withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500)));
     }
 
     PeerNode start(PeerOptions options) throws Exception {

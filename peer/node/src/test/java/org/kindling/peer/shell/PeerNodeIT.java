@@ -26,7 +26,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.disk.Location;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Amount;
@@ -35,15 +35,15 @@ import org.kindling.tracker.FreePort;
 
 final class PeerNodeIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void twoPeersGossipATransactionMineItAndAgree() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode miner =
-                    network.start(network.options(folder.resolve("miner")).mining());
+                    network.start(network.options(directory.resolve("miner")).mining());
             PeerNode other =
-                    network.start(network.options(folder.resolve("other")).knowing(List.of(door(miner))));
+                    network.start(network.options(directory.resolve("other")).knowing(List.of(door(miner))));
             until(other, view -> view.links().size() == 1);
             Transaction payment = network.payment(0);
 
@@ -66,9 +66,9 @@ final class PeerNodeIT {
     void whatOnePeerSendsTheOtherReceives() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode miner =
-                    network.start(network.options(folder.resolve("miner")).mining());
+                    network.start(network.options(directory.resolve("miner")).mining());
             PeerNode other =
-                    network.start(network.options(folder.resolve("other")).knowing(List.of(door(miner))));
+                    network.start(network.options(directory.resolve("other")).knowing(List.of(door(miner))));
             until(other, view -> view.head().height().value() >= 2);
 
             long sent = settle(miner.ask(view -> sentBytes(miner, view)));
@@ -94,7 +94,7 @@ final class PeerNodeIT {
     @Test
     void aPeerRestartsFromItsDiskAlone() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode first = network.start(network.options(folder).mining());
+            PeerNode first = network.start(network.options(directory).mining());
             settle(first.submit(network.payment(0)));
             until(first, view -> view.head().height().value() >= 3 && view.mempoolSize() == 0);
             settle(first.instruct(new Instruction.StopMining()));
@@ -102,7 +102,7 @@ final class PeerNodeIT {
             NodeId node = first.node();
             settle(first.close());
 
-            PeerNode again = network.start(PeerOptions.in(folder));
+            PeerNode again = network.start(PeerOptions.in(directory));
 
             assertThat(again.node()).isEqualTo(node);
             until(again, view -> view.head().height().compareTo(head.height()) >= 0);
@@ -114,32 +114,32 @@ final class PeerNodeIT {
     @Test
     void aPeerWithADamagedSpecOrAMissingKeyDoesNotStartAndSaysWhy() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            settle(network.start(network.options(folder)).close());
-            Files.writeString(folder.resolve("network.spec"), "rot");
-            Files.writeString(folder.resolve("network.spec.old"), "rot");
+            settle(network.start(network.options(directory)).close());
+            Files.writeString(directory.resolve("network.spec"), "rot");
+            Files.writeString(directory.resolve("network.spec.old"), "rot");
 
-            assertThatThrownBy(() -> network.start(PeerOptions.in(folder)))
-                    .hasMessageContaining(folder.resolve("network.spec") + " is damaged")
+            assertThatThrownBy(() -> network.start(PeerOptions.in(directory)))
+                    .hasMessageContaining(directory.resolve("network.spec") + " is damaged")
                     .hasMessageContaining("name the network again");
 
-            Files.delete(folder.resolve("node.key"));
+            Files.delete(directory.resolve("node.key"));
 
-            assertThatThrownBy(() -> network.start(network.options(folder)))
-                    .hasMessageContaining(folder.resolve("node.key") + " is missing")
+            assertThatThrownBy(() -> network.start(network.options(directory)))
+                    .hasMessageContaining(directory.resolve("node.key") + " is missing")
                     .hasMessageContaining("restore it from a backup");
-            assertThat(folder.resolve("node.key")).doesNotExist();
+            assertThat(directory.resolve("node.key")).doesNotExist();
         }
     }
 
     @Test
     void aKilledPeerKeepsAcceptedTransactions() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode first = network.start(network.options(folder));
+            PeerNode first = network.start(network.options(directory));
             Transaction payment = network.payment(0);
             settle(first.submit(payment));
             settle(first.kill());
 
-            PeerNode again = network.start(network.options(folder));
+            PeerNode again = network.start(network.options(directory));
 
             until(again, view -> view.waiting(payment.id()).isPresent());
         }
@@ -149,9 +149,9 @@ final class PeerNodeIT {
     void aBanOutlivesAKillAndHoldsInBothDirections() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode unwanted =
-                    network.start(network.options(folder.resolve("unwanted")).mining());
+                    network.start(network.options(directory.resolve("unwanted")).mining());
             PeerNode first =
-                    network.start(network.options(folder.resolve("peer")).knowing(List.of(door(unwanted))));
+                    network.start(network.options(directory.resolve("peer")).knowing(List.of(door(unwanted))));
             until(first, view -> view.links().size() == 1);
 
             settle(first.instruct(new Instruction.Ban(unwanted.node().hex(), "talks too much", 3_600_000)));
@@ -159,7 +159,7 @@ final class PeerNodeIT {
             settle(first.askIndex(index -> index.height()));
             settle(first.kill());
             PeerNode again =
-                    network.start(network.options(folder.resolve("peer")).knowing(List.of(door(unwanted))));
+                    network.start(network.options(directory.resolve("peer")).knowing(List.of(door(unwanted))));
             settle(unwanted.instruct(new Instruction.Befriend(again.endpoint())));
             until(
                     unwanted,
@@ -174,9 +174,9 @@ final class PeerNodeIT {
     }
 
     @Test
-    void aKilledPeerClosesAllFilesBeforeItReleasesItsFolder() throws Exception {
+    void aKilledPeerClosesAllFilesBeforeItReleasesItsDirectory() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode peer = network.start(network.options(folder));
+            PeerNode peer = network.start(network.options(directory));
             settle(peer.submit(network.payment(0)));
             List<Path> held = openFiles();
 
@@ -187,7 +187,7 @@ final class PeerNodeIT {
         }
     }
 
-    /** Files below the folder that this process has open, as listed by Linux. */
+    /** Files below the directory that this process has open, as listed by Linux. */
     private List<Path> openFiles() throws IOException {
         List<Path> open = new ArrayList<>();
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
@@ -195,7 +195,7 @@ final class PeerNodeIT {
                 target(descriptor).ifPresent(open::add);
             }
         }
-        return open.stream().filter(file -> file.startsWith(folder)).toList();
+        return open.stream().filter(file -> file.startsWith(directory)).toList();
     }
 
     private static Optional<Path> target(Path descriptor) throws IOException {
@@ -209,7 +209,7 @@ final class PeerNodeIT {
     @Test
     void aPeerWhoseStepThrowsWhileItLeavesStillStops() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode peer = network.start(network.options(folder));
+            PeerNode peer = network.start(network.options(directory));
             network.facilities.workers().close();
 
             Future<Future<Void>> left = peer.ask(view -> {
@@ -226,7 +226,7 @@ final class PeerNodeIT {
     @Test
     void aRejectedTransactionHasANamedFault() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode peer = network.start(network.options(folder));
+            PeerNode peer = network.start(network.options(directory));
             settle(peer.submit(network.payment(0)));
 
             Verdict again = settle(peer.submit(network.payment(0)));
@@ -238,11 +238,11 @@ final class PeerNodeIT {
     }
 
     @Test
-    void aFolderInUseIsNotOpenedTwice() throws Exception {
+    void aDirectoryInUseIsNotOpenedTwice() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            network.start(network.options(folder));
+            network.start(network.options(directory));
 
-            assertThatThrownBy(() -> network.start(network.options(folder)))
+            assertThatThrownBy(() -> network.start(network.options(directory)))
                     .hasMessageContaining("is in use by another peer");
         }
     }
@@ -250,16 +250,16 @@ final class PeerNodeIT {
     @Test
     void aPeerUsesItsLastPortAgainUnlessThatIsTaken() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            Path remembered = folder.resolve("listen.port");
+            Path remembered = directory.resolve("listen.port");
             int port = FreePort.take();
             Files.writeString(remembered, port + "\n");
-            PeerNode first = network.start(network.options(folder));
+            PeerNode first = network.start(network.options(directory));
             settle(first.close());
-            PeerNode again = network.start(PeerOptions.in(folder));
+            PeerNode again = network.start(PeerOptions.in(directory));
             settle(again.close());
             PeerNode elsewhere;
             try (ServerSocket taken = new ServerSocket(first.endpoint().port(), 1, InetAddress.getLoopbackAddress())) {
-                elsewhere = network.start(PeerOptions.in(folder));
+                elsewhere = network.start(PeerOptions.in(directory));
 
                 assertThat(taken.isBound()).isTrue();
             }
@@ -276,12 +276,12 @@ final class PeerNodeIT {
     void ifAPeerCannotListenItsFilesAreClosedBeforeTheStartFails() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture();
                 ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            PeerOptions refused = network.options(folder).listeningOn("127.0.0.1", taken.getLocalPort());
+            PeerOptions refused = network.options(directory).listeningOn("127.0.0.1", taken.getLocalPort());
 
             for (int attempt = 1; attempt <= 5; attempt++) {
                 assertThatThrownBy(() -> network.start(refused)).hasMessageContaining("choose another port");
 
-                assertThatCode(() -> PeerFolder.open(folder, report -> {}).close())
+                assertThatCode(() -> DataDirectory.open(directory, report -> {}).close())
                         .doesNotThrowAnyException();
             }
         }
@@ -290,8 +290,8 @@ final class PeerNodeIT {
     @Test
     void aPeerThatHasStoppedLeavesNothingBehindOnItsEventLoops() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode closed = network.start(network.options(folder.resolve("closed")));
-            PeerNode killed = network.start(network.options(folder.resolve("killed")));
+            PeerNode closed = network.start(network.options(directory.resolve("closed")));
+            PeerNode killed = network.start(network.options(directory.resolve("killed")));
 
             settle(closed.close());
             settle(killed.kill());
@@ -303,7 +303,7 @@ final class PeerNodeIT {
     @Test
     void aStoppedPeerAnswersNoQueries() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode peer = network.start(network.options(folder));
+            PeerNode peer = network.start(network.options(directory));
 
             settle(peer.close());
 

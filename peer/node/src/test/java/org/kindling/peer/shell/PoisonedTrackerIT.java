@@ -36,7 +36,7 @@ final class PoisonedTrackerIT {
     private static final int INVENTED = 20;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aPeerWithAnotherSourceJoinsAndSuspectsTheTracker() throws Exception {
@@ -48,16 +48,17 @@ final class PoisonedTrackerIT {
                     .listen(0, "127.0.0.1"));
             List<String> poisoned = List.of("http://127.0.0.1:" + liar.actualPort());
             PeerNode miner =
-                    network.start(network.options(folder.resolve("miner")).mining());
+                    network.start(network.options(directory.resolve("miner")).mining());
             PeerNode warm =
-                    network.start(network.options(folder.resolve("warm")).knowing(List.of(door(miner))));
+                    network.start(network.options(directory.resolve("warm")).knowing(List.of(door(miner))));
             until(warm, view -> view.links().size() == 1);
 
             PeerNode alone =
-                    network.start(network.options(folder.resolve("alone")).asking(poisoned));
+                    network.start(network.options(directory.resolve("alone")).asking(poisoned));
             until(alone, PoisonedTrackerIT::isSuspicious);
-            PeerNode newcomer = network.start(
-                    network.options(folder.resolve("newcomer")).asking(poisoned).knowing(List.of(door(miner))));
+            PeerNode newcomer = network.start(network.options(directory.resolve("newcomer"))
+                    .asking(poisoned)
+                    .knowing(List.of(door(miner))));
             until(newcomer, view -> view.head().height().value() >= 3);
             settle(alone.instruct(new Instruction.Befriend(newcomer.endpoint())));
 

@@ -53,7 +53,7 @@ final class PrivateNetworkIT {
     private static final Height LAST = Height.of(1_000_000);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private static Grant grant(NetworkSpec spec, KeyPair invitation, Height last) {
         Grant.Content content = new Grant.Content(spec.id(), invitation.publicKey(), MemberRole.MEMBER, 1, last, "");
@@ -78,12 +78,12 @@ final class PrivateNetworkIT {
 
     @Test
     void anInvitedPeerJoinsAndLeavesWhenItIsRemoved() throws Exception {
-        try (PeerNetworkFixture network = PeerNetworkFixture.privately(folder.resolve("host"))) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+        try (PeerNetworkFixture network = PeerNetworkFixture.privately(directory.resolve("host"))) {
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             Capsule capsule = capsule(network.spec, host, grant(network.spec, INVITATION, LAST));
 
             PeerNode guest =
-                    network.start(PeerOptions.in(folder.resolve("guest")).invitedBy(capsule));
+                    network.start(PeerOptions.in(directory.resolve("guest")).invitedBy(capsule));
 
             until(guest, view -> view.membership().role().isPresent());
             until(guest, view -> view.links().size() == 1);
@@ -99,8 +99,8 @@ final class PrivateNetworkIT {
 
     @Test
     void everyStrangerGetsTheSameAnswer() throws Exception {
-        try (PeerNetworkFixture network = PeerNetworkFixture.privately(folder.resolve("host"))) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+        try (PeerNetworkFixture network = PeerNetworkFixture.privately(directory.resolve("host"))) {
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             writeHistory(network.spec, host);
             Map<String, Long> bytes = new LinkedHashMap<>();
             for (Map.Entry<String, Attempt> attempt : attempts(network.spec).entrySet()) {
@@ -122,8 +122,8 @@ final class PrivateNetworkIT {
 
     @Test
     void aRemovedMemberIsToldSoAndNothingElse() throws Exception {
-        try (PeerNetworkFixture network = PeerNetworkFixture.privately(folder.resolve("host"))) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+        try (PeerNetworkFixture network = PeerNetworkFixture.privately(directory.resolve("host"))) {
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             writeHistory(network.spec, host);
             Attempt removed = invited(REMOVED, network.spec, grant(network.spec, USED_UP, LAST), USED_UP);
 
@@ -220,12 +220,12 @@ final class PrivateNetworkIT {
 
     @Test
     void anExpiredInvitationLeadsNowhereAndSaysWhatToDo() throws Exception {
-        try (PeerNetworkFixture network = PeerNetworkFixture.privately(folder.resolve("host"))) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+        try (PeerNetworkFixture network = PeerNetworkFixture.privately(directory.resolve("host"))) {
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             Capsule capsule = capsule(network.spec, host, grant(network.spec, INVITATION, Height.GENESIS));
 
             assertThatThrownBy(() -> network.start(
-                            PeerOptions.in(folder.resolve("guest")).invitedBy(capsule)))
+                            PeerOptions.in(directory.resolve("guest")).invitedBy(capsule)))
                     .hasMessageContaining("expired")
                     .hasMessageContaining("new invitation");
         }

@@ -23,7 +23,7 @@ import org.kindling.tracker.TrackerOptions;
 /** A real peer behind a SOCKS5 proxy. Its host names do not exist (RFC 6761 §6.4), so resolving one locally fails. */
 final class ProxyIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void everythingGoesThroughTheProxyAndNoNameIsResolvedHere() throws Exception {
@@ -33,11 +33,11 @@ final class ProxyIT {
             Facilities behind = Facilities.open(WayOut.through(proxy.endpoint()));
             Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
             int trackerPort = URI.create(tracker.url()).getPort();
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             int hostPort = host.endpoint().port();
             PeerNode hidden = settle(PeerNode.start(
                     behind,
-                    network.options(folder.resolve("hidden"))
+                    network.options(directory.resolve("hidden"))
                             .mining()
                             .notListening()
                             .asking(List.of(
@@ -92,7 +92,7 @@ final class ProxyIT {
             Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
             PeerNode hidden = settle(PeerNode.start(
                     behind,
-                    network.options(folder)
+                    network.options(directory)
                             .notListening()
                             .asking(List.of(tracker.url()))
                             .seeking(SeedOptions.of(Seed.dns("seed.test")).through(dns.endpoint()))));

@@ -47,15 +47,15 @@ final class SeedInteropIT {
         """;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void pythonsZeroconfFindsAPeerOfTheLocalNetwork() throws Exception {
         assertThat(PYTHON).as("apt-get install python3-zeroconf").isExecutable();
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode peer = network.start(network.options(folder).seeking(SeedOptions.of(Seed.LAN)));
+            PeerNode peer = network.start(network.options(directory).seeking(SeedOptions.of(Seed.LAN)));
             int port = peer.endpoint().port();
-            Path said = folder.resolve("said");
+            Path said = directory.resolve("said");
 
             Process python = new ProcessBuilder(PYTHON.toString(), "-c", LISTEN, String.valueOf(port))
                     .redirectErrorStream(true)
@@ -90,7 +90,8 @@ final class SeedInteropIT {
     private void isFoundAmong(PeerNetworkFixture network, int absent) throws Exception {
         assertThat(DNSMASQ).as("apt-get install dnsmasq-base").isExecutable();
         int port = FreePort.take();
-        PeerNode first = network.start(network.options(folder.resolve("first")).mining());
+        PeerNode first =
+                network.start(network.options(directory.resolve("first")).mining());
         until(first, view -> !view.self().isExpiredAt(System.currentTimeMillis()));
         List<String> command = new ArrayList<>(List.of(
                 DNSMASQ.toString(),
@@ -109,17 +110,17 @@ final class SeedInteropIT {
         command.add(listing(settle(first.ask(PeerView::self))));
         Process dnsmasq = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("dnsmasq.log").toFile())
+                .redirectOutput(directory.resolve("dnsmasq.log").toFile())
                 .start();
         try {
-            PeerNode seeker = network.start(network.options(folder.resolve("seeker"))
+            PeerNode seeker = network.start(network.options(directory.resolve("seeker"))
                     .seeking(SeedOptions.of(Seed.dns("seed.test")).through(new Endpoint("127.0.0.1", port))));
 
             until(seeker, view -> view.links().size() == 1);
             String answer = absent == 0 ? "answered: 1 address" : "answered: " + (absent + 1) + " addresses";
             until(seeker, view -> heard(view).equals(answer));
             assertThat(dnsmasq.isAlive())
-                    .as(Files.readString(folder.resolve("dnsmasq.log"), StandardCharsets.UTF_8))
+                    .as(Files.readString(directory.resolve("dnsmasq.log"), StandardCharsets.UTF_8))
                     .isTrue();
         } finally {
             dnsmasq.destroyForcibly();

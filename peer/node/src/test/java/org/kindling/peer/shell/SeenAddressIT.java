@@ -15,7 +15,7 @@ import org.kindling.protocol.identity.Endpoint;
 
 final class SeenAddressIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private static List<Endpoint> advertised(PeerView view) {
         return view.self().endpoints();
@@ -24,14 +24,14 @@ final class SeenAddressIT {
     @Test
     void aPeerOnAWildcardAdvertisesItsObservedAddressAndIsReachedThere() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode first = network.start(network.options(folder.resolve("first")));
-            PeerNode second = network.start(network.options(folder.resolve("second"))
+            PeerNode first = network.start(network.options(directory.resolve("first")));
+            PeerNode second = network.start(network.options(directory.resolve("second"))
                     .listeningOn("0.0.0.0", 0)
                     .knowing(List.of(PeerNetworkFixture.door(first))));
 
             until(second, view -> !advertised(view).isEmpty());
             List<Endpoint> found = settle(second.ask(SeenAddressIT::advertised));
-            PeerNode third = network.start(network.options(folder.resolve("third"))
+            PeerNode third = network.start(network.options(directory.resolve("third"))
                     .notListening()
                     .knowing(List.of(new Door(second.node(), found.get(0)))));
             until(
@@ -51,8 +51,8 @@ final class SeenAddressIT {
     @Test
     void aConfiguredWildcardIsReplacedToo() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode first = network.start(network.options(folder.resolve("first")));
-            PeerNode second = network.start(network.options(folder.resolve("second"))
+            PeerNode first = network.start(network.options(directory.resolve("first")));
+            PeerNode second = network.start(network.options(directory.resolve("second"))
                     .listeningOn("0.0.0.0", 0)
                     .reachableAt(List.of(new Endpoint("0.0.0.0", 4_711)))
                     .knowing(List.of(PeerNetworkFixture.door(first))));

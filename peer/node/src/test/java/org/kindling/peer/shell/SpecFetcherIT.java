@@ -39,16 +39,16 @@ import org.kindling.tracker.TrackerOptions;
 
 final class SpecFetcherIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aNewPeerJoinsWithAShortCapsuleAndNoTracker() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             Capsule capsule = capsule(network, List.of(), List.of(PeerNetworkFixture.door(host)));
 
             PeerNode newcomer =
-                    network.start(PeerOptions.in(folder.resolve("newcomer")).invitedBy(capsule));
+                    network.start(PeerOptions.in(directory.resolve("newcomer")).invitedBy(capsule));
 
             assertThat(newcomer.spec()).isEqualTo(network.spec);
             until(newcomer, view -> view.links().size() == 1);
@@ -66,7 +66,7 @@ final class SpecFetcherIT {
                 case UDP -> tracker.udpUrl().orElseThrow();
             };
             PeerNode host =
-                    network.start(network.options(folder.resolve("host")).asking(List.of(url)));
+                    network.start(network.options(directory.resolve("host")).asking(List.of(url)));
             until(
                     host,
                     view -> view.neighbourhood().sources().stream()
@@ -74,7 +74,7 @@ final class SpecFetcherIT {
             Capsule capsule = capsule(network, List.of(url), List.of());
 
             PeerNode newcomer =
-                    network.start(PeerOptions.in(folder.resolve("newcomer")).invitedBy(capsule));
+                    network.start(PeerOptions.in(directory.resolve("newcomer")).invitedBy(capsule));
 
             until(newcomer, view -> view.links().size() == 1);
             settle(tracker.close());
@@ -86,7 +86,7 @@ final class SpecFetcherIT {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
             PeerNode host =
-                    network.start(network.options(folder.resolve("host")).asking(List.of(tracker.url())));
+                    network.start(network.options(directory.resolve("host")).asking(List.of(tracker.url())));
             until(
                     host,
                     view -> view.neighbourhood().sources().stream()
@@ -108,7 +108,7 @@ final class SpecFetcherIT {
     @Test
     void aPeerThatDoesNotAnswerAtFirstIsAskedAgain() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             int port = settle(busyAtFirst(network, host.endpoint()));
             Door door = new Door(host.node(), new Endpoint("127.0.0.1", port));
 
@@ -168,7 +168,7 @@ final class SpecFetcherIT {
                     List.of("http://127.0.0.1:1"),
                     List.of(new Door(NodeId.of(PeerNetworkFixture.RICH.publicKey()), unreachable)));
 
-            assertThatThrownBy(() -> network.start(PeerOptions.in(folder).invitedBy(capsule)))
+            assertThatThrownBy(() -> network.start(PeerOptions.in(directory).invitedBy(capsule)))
                     .hasMessageContaining("127.0.0.1:1: connection refused")
                     .hasMessageContaining("http://127.0.0.1:1: connection refused");
         }
@@ -177,7 +177,7 @@ final class SpecFetcherIT {
     @Test
     void theSpecOfAnotherNetworkIsRejected() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode host = network.start(network.options(folder.resolve("host")));
+            PeerNode host = network.start(network.options(directory.resolve("host")));
             NetworkId other = new NetworkId(Hash.sha256(new byte[] {7}));
             Capsule capsule = new Capsule(
                     other,
@@ -186,23 +186,23 @@ final class SpecFetcherIT {
                     new VouchedBlock(Height.of(0), Hash.ZERO));
 
             assertThatThrownBy(() -> network.start(
-                            PeerOptions.in(folder.resolve("newcomer")).invitedBy(capsule)))
+                            PeerOptions.in(directory.resolve("newcomer")).invitedBy(capsule)))
                     .hasMessageContaining("cannot fetch the spec of network " + other);
         }
     }
 
     @Test
-    void aCapsuleOfAnotherNetworkThanTheFoldersIsRefusedAndBothAreNamed() throws Exception {
+    void aCapsuleOfAnotherNetworkThanTheDirectoriesIsRefusedAndBothAreNamed() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            settle(network.start(network.options(folder)).close());
+            settle(network.start(network.options(directory)).close());
             NetworkId other = new NetworkId(Hash.sha256(new byte[] {7}));
             Capsule capsule = new Capsule(other, List.of(), List.of(), new VouchedBlock(Height.of(0), Hash.ZERO));
 
-            assertThatThrownBy(() -> network.start(PeerOptions.in(folder).invitedBy(capsule)))
+            assertThatThrownBy(() -> network.start(PeerOptions.in(directory).invitedBy(capsule)))
                     .hasMessageContaining("for network " + other)
                     .hasMessageContaining("'village'")
                     .hasMessageContaining("choose another data directory");
-            network.start(PeerOptions.in(folder));
+            network.start(PeerOptions.in(directory));
         }
     }
 

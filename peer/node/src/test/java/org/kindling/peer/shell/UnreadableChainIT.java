@@ -15,7 +15,7 @@ import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.StakeChainFixture;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -28,23 +28,23 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Voting;
 
-/** A folder whose blocks do not obey the rules of this version, as if another version had written them. */
+/** A directory whose blocks do not obey the rules of this version, as if another version had written them. */
 final class UnreadableChainIT {
     private static final int BLOCKS = 20;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aValidatorRefusesToStartAndAnotherPeerFetchesTheBlocksAgain() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             write(network);
 
-            assertThatThrownBy(() -> network.start(network.options(folder).validating(PeerNetworkFixture.key(1))))
+            assertThatThrownBy(() -> network.start(network.options(directory).validating(PeerNetworkFixture.key(1))))
                     .hasMessageContaining("reach height " + BLOCKS)
                     .hasMessageContaining("nothing was changed");
 
-            PeerNode follower = network.start(network.options(folder));
+            PeerNode follower = network.start(network.options(directory));
             long height = PeerNetworkFixture.settle(
                     follower.ask(view -> view.head().height().value()));
             assertThat(height).isZero();
@@ -71,7 +71,8 @@ final class UnreadableChainIT {
         persist(spec, entries);
 
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode validator = network.start(PeerOptions.in(folder).of(spec).validating(founders.get(0)));
+            PeerNode validator =
+                    network.start(PeerOptions.in(directory).of(spec).validating(founders.get(0)));
 
             assertThat(PeerNetworkFixture.<Boolean>settle(validator.ask(view -> view.isOnBestChain(last.id()))))
                     .isTrue();
@@ -101,7 +102,7 @@ final class UnreadableChainIT {
     }
 
     private void persist(NetworkSpec spec, List<StoredEntry> entries) throws Exception {
-        try (PeerFolder opened = PeerFolder.open(folder, report -> {})) {
+        try (DataDirectory opened = DataDirectory.open(directory, report -> {})) {
             opened.nodeKey(new SecureRandom());
             opened.apiToken(new SecureRandom());
             try (Store store = opened.store(spec, Runnable::run)) {

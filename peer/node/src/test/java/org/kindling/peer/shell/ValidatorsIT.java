@@ -17,11 +17,11 @@ import org.kindling.protocol.ledger.Height;
  */
 final class ValidatorsIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void finalityStopsWithoutEnoughValidatorsAndGoesOnWhenTheyAreBack() throws Exception {
-        List<Path> homes = List.of(folder.resolve("a"), folder.resolve("b"), folder.resolve("c"));
+        List<Path> homes = List.of(directory.resolve("a"), directory.resolve("b"), directory.resolve("c"));
         try (PeerNetworkFixture network = PeerNetworkFixture.ofValidators(homes)) {
             List<PeerNode> peers = new ArrayList<>();
             for (Path home : homes) {

@@ -170,26 +170,26 @@ class BittorrentVectorsTest {
 
     @Test
     void everyVectorFileBelongsToASampleAndStatesItsLength() throws Exception {
-        try (Stream<Path> files = Files.list(folder())) {
+        try (Stream<Path> files = Files.list(directory())) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(
                             vectors().map(vector -> vector.name() + ".txt").toList());
         }
         for (Vector vector : vectors().toList()) {
-            assertThat(Files.readAllLines(folder().resolve(vector.name() + ".txt")))
+            assertThat(Files.readAllLines(directory().resolve(vector.name() + ".txt")))
                     .contains("bytes " + vector.bytes().length);
         }
     }
 
     private static String hexIn(String name) throws Exception {
         StringBuilder hex = new StringBuilder();
-        Files.readAllLines(folder().resolve(name + ".txt")).stream()
+        Files.readAllLines(directory().resolve(name + ".txt")).stream()
                 .filter(line -> line.startsWith("  "))
                 .forEach(line -> hex.append(line.strip()));
         return hex.toString();
     }
 
-    private static Path folder() throws URISyntaxException {
+    private static Path directory() throws URISyntaxException {
         return Path.of(Objects.requireNonNull(BittorrentVectorsTest.class.getResource("/vectors/bittorrent"))
                 .toURI());
     }

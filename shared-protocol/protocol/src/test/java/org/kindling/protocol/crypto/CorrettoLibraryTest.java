@@ -18,7 +18,7 @@ final class CorrettoLibraryTest {
     private static final String MARK = "com/amazon/corretto/crypto/provider/version.properties";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -51,7 +51,7 @@ final class CorrettoLibraryTest {
     }
 
     private URL jar(String classifier) throws IOException {
-        Path file = folder.resolve("provider-1-" + classifier + ".jar");
+        Path file = directory.resolve("provider-1-" + classifier + ".jar");
         try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file))) {
             jar.putNextEntry(new ZipEntry(MARK));
         }

@@ -17,7 +17,7 @@ final class GoldenVerdicts {
 
     private GoldenVerdicts() {}
 
-    /** Writes the file anew, into the folder given as the only argument; needed when cases are added. */
+    /** Writes the file anew, into the directory given as the only argument; needed when cases are added. */
     public static void main(String[] args) throws IOException {
         String lines = String.join("\n", of(SignatureRule.best()));
         Files.writeString(Path.of(args[0], "golden.txt"), HEADER + lines + "\n");

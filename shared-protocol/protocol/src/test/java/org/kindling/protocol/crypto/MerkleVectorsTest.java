@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the proofs in {@code merkle/inclusion.json} and {@code merkle/consistency.json} of a folder with external
+ * Checks the proofs in {@code merkle/inclusion.json} and {@code merkle/consistency.json} of a directory with external
  * vectors (the format of transparency-dev/merkle). Skipped unless the system property {@code kindling.vectors} names
- * the folder.
+ * the directory.
  */
 class MerkleVectorsTest {
     private static final int LEAF = 0;
@@ -87,9 +87,9 @@ class MerkleVectorsTest {
     }
 
     private static JsonNode vectors(String name) throws IOException {
-        String folder = System.getProperty("kindling.vectors", "");
-        Path file = Path.of(folder, "merkle", name + ".json");
-        assumeTrue(!folder.isEmpty() && Files.exists(file), "no external vectors");
+        String directory = System.getProperty("kindling.vectors", "");
+        Path file = Path.of(directory, "merkle", name + ".json");
+        assumeTrue(!directory.isEmpty() && Files.exists(file), "no external vectors");
         return new ObjectMapper().readTree(file.toFile());
     }
 }

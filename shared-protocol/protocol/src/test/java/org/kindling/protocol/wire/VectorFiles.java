@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes the golden vectors to the folder given as the only argument.
+ * Writes the golden vectors to the directory given as the only argument.
  *
  * <p>Needed when a type is added. A change in an existing file means a change of the protocol, which makes it
  * incompatible with all running peers.

@@ -23,20 +23,20 @@ class VectorsTest {
     @ParameterizedTest
     @MethodSource("values")
     void everySampleIsEncodedAsItsVector(EncodedValue value) throws Exception {
-        assertThat(value.text()).isEqualTo(Files.readString(folder().resolve(value.name() + ".txt")));
+        assertThat(value.text()).isEqualTo(Files.readString(directory().resolve(value.name() + ".txt")));
     }
 
     @ParameterizedTest
     @MethodSource("values")
     void everyVectorSurvivesARoundTrip(EncodedValue value) throws Exception {
-        byte[] bytes = bytesIn(Files.readString(folder().resolve(value.name() + ".txt")));
+        byte[] bytes = bytesIn(Files.readString(directory().resolve(value.name() + ".txt")));
 
         assertThat(value.reader().again(bytes)).isEqualTo(bytes);
     }
 
     @Test
     void everyVectorFileBelongsToASample() throws Exception {
-        try (Stream<Path> files = Files.list(folder())) {
+        try (Stream<Path> files = Files.list(directory())) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(values().stream()
                             .map(value -> value.name() + ".txt")
@@ -56,7 +56,7 @@ class VectorsTest {
         return Bytes.fromHex(hex.toString()).toArray();
     }
 
-    private static Path folder() throws URISyntaxException, IOException {
+    private static Path directory() throws URISyntaxException, IOException {
         return Path.of(Objects.requireNonNull(VectorsTest.class.getResource("/vectors/wire"))
                 .toURI());
     }

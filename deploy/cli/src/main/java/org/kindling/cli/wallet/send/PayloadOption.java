@@ -26,10 +26,10 @@ final class PayloadOption {
     private @Nullable List<String> payments;
 
     @Option(
-            names = "--record",
+            names = {"--inscribe", "--record"},
             paramLabel = "FILE",
             description = "Store the content of this file in the ledger, at most 60 KiB.")
-    private @Nullable Path record;
+    private @Nullable Path inscribed;
 
     @Option(
             names = {"--notarize", "--notarise"},
@@ -51,15 +51,15 @@ final class PayloadOption {
     }
 
     /**
-     * Reads the file of {@code --record} or {@code --notarize}. Call this before a peer is asked and the wallet is
+     * Reads the file of {@code --inscribe} or {@code --notarize}. Call this before a peer is asked and the wallet is
      * locked, because a file may be invalid or take minutes.
      */
     void readFile(Optional<String> reference) {
-        if (reference.isPresent() && (record != null || notarized != null)) {
+        if (reference.isPresent() && (inscribed != null || notarized != null)) {
             throw new CommandFailed(ExitCode.USAGE, "--reference says what a payment is for; use it with --to");
         }
-        if (record != null) {
-            fromFile = new Payload.Inscription(Bytes.wrap(read(record)));
+        if (inscribed != null) {
+            fromFile = new Payload.Inscription(Bytes.wrap(read(inscribed)));
         } else if (notarized != null) {
             fromFile = new Payload.Notarisation(hash(notarized));
         }
@@ -119,7 +119,7 @@ final class PayloadOption {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         "'" + file + "' has " + (content.length == 0 ? 0 : Math.max(content.length, Files.size(file)))
-                                + " bytes; a record has 1 to " + Payload.Inscription.BYTES_MAX
+                                + " bytes; an inscription has 1 to " + Payload.Inscription.BYTES_MAX
                                 + ". For a larger file, store its hash with --notarize");
             }
             return content;

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "send",
-        description = "Send units to one or more addresses, or store a record in the ledger.",
+        description = "Send units to one or more addresses, or store data in the ledger.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
             "  kindling wallet send a.wallet --notarize a.pdf --data me --wait available:6",
-            "  kindling wallet send alice.wallet --record note.txt --data me",
+            "  kindling wallet send alice.wallet --inscribe note.txt --data me",
             "  kindling wallet send me --notarize a.pdf --data me      in a private network: signed by the peer itself"
         })
 public final class WalletSendCommand implements Runnable {

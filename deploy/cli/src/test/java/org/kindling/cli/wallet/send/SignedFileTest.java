@@ -26,14 +26,14 @@ final class SignedFileTest {
     private static final Duration AGE = Duration.ofDays(100);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void createNetwork() {
         long genesis = System.currentTimeMillis() - AGE.toMillis();
-        WalletFile.create(folder.resolve("w"), DevKeys.key("any", 1));
+        WalletFile.create(directory.resolve("w"), DevKeys.key("any", 1));
         NetworkFiles.write(
-                folder,
+                directory,
                 MinedNetwork.spec(
                         new MinedNetwork.Plan("village", "kd", genesis, 1_000, 20_000, 1_000, 50, List.of())));
     }
@@ -41,7 +41,7 @@ final class SignedFileTest {
     @Test
     void aPeerAtAnyHeightAcceptsOneAlternativeForDays() throws Exception {
         String saved = saved("a.tx", "--nonce", "3", "--reference", "fee");
-        SignedFile file = SignedFile.parse(Files.readString(folder.resolve("a.tx.alternatives")));
+        SignedFile file = SignedFile.parse(Files.readString(directory.resolve("a.tx.alternatives")));
 
         assertThat(saved.lines()).as("as programs expect it").hasSize(2);
         assertThat(file.text()).startsWith(saved);
@@ -76,15 +76,15 @@ final class SignedFileTest {
 
     private String saved(String name, String... options) throws Exception {
         List<String> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("--save", folder.resolve(name).toString()));
+        all.addAll(List.of("--save", directory.resolve(name).toString()));
         sign(all.toArray(String[]::new));
-        return Files.readString(folder.resolve(name));
+        return Files.readString(directory.resolve(name));
     }
 
     private CommandOutput sign(String... options) {
         String to = LedgerArguments.address(DevKeys.key("any", 2).publicKey(), "kd") + "=5";
-        List<String> line = new ArrayList<>(
-                List.of("wallet", "sign", folder.resolve("w").toString(), "--network", folder.toString(), "--to", to));
+        List<String> line = new ArrayList<>(List.of(
+                "wallet", "sign", directory.resolve("w").toString(), "--network", directory.toString(), "--to", to));
         line.addAll(List.of(options));
         CommandOutput output = CommandOutput.by(line.toArray(String[]::new));
         assertThat(output.exitCode()).as(output.err()).isZero();

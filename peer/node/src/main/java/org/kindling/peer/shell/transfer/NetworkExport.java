@@ -17,8 +17,8 @@ import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.Peer;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.PeerBackup;
-import org.kindling.peer.shell.disk.store.PeerFolder;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Block;
@@ -48,9 +48,9 @@ public record NetworkExport(Path data, Path file) {
         try (Draft draft = Draft.beside(file)) {
             Path copy = draft.workspace();
             new PeerBackup(data).copyLedgerTo(copy);
-            try (PeerFolder folder = PeerFolder.open(copy, report -> {})) {
-                NetworkSpec spec = folder.networkSpec().orElseThrow(() -> new IOException(folder.whyNoNetwork()));
-                try (Store store = folder.store(spec, Runnable::run)) {
+            try (DataDirectory directory = DataDirectory.open(copy, report -> {})) {
+                NetworkSpec spec = directory.networkSpec().orElseThrow(() -> new IOException(directory.whyNoNetwork()));
+                try (Store store = directory.store(spec, Runnable::run)) {
                     NetworkFile.Summary summary = write(spec, store, draft.of(file), percent);
                     draft.publish();
                     return summary;

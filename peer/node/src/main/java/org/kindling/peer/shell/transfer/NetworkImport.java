@@ -20,7 +20,7 @@ import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.ImportedChain;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -65,11 +65,11 @@ public record NetworkImport(Path file, Path data) {
             NetworkSpec spec = readRules(in);
 
             ImportedChain chain = new ImportedChain(spec);
-            try (PeerFolder folder = PeerFolder.open(draft.of(data), report -> {})) {
+            try (DataDirectory directory = DataDirectory.open(draft.of(data), report -> {})) {
                 SecureRandom random = new SecureRandom();
-                folder.nodeKey(random);
-                folder.apiToken(random);
-                try (Store store = folder.store(spec, Runnable::run)) {
+                directory.nodeKey(random);
+                directory.apiToken(random);
+                try (Store store = directory.store(spec, Runnable::run)) {
                     copy(in, chain, store, percent);
                     byte[] checksum = sha256.digest();
                     if (!MessageDigest.isEqual(buffer.readNBytes(checksum.length + 1), checksum)) {

@@ -18,11 +18,11 @@ final class ActivityRecorderIT {
     private static final int PAYMENTS = 2;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void samplesCountEveryTransactionOnce() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             ActivityRecorder activity = peer.server.routes().activity();
             assertThat(settle(activity.sample())).isPositive();
             for (int nonce = 0; nonce < PAYMENTS; nonce++) {
@@ -51,7 +51,7 @@ final class ActivityRecorderIT {
 
     @Test
     void onlyTheSamplesOfTheLastHourAreKept() throws Exception {
-        try (ApiFixture peer = ApiFixture.idle(folder)) {
+        try (ApiFixture peer = ApiFixture.idle(directory)) {
             ActivityRecorder activity = peer.server.routes().activity();
             for (int sample = 0; sample < ActivityRecorder.SAMPLES_MAX; sample++) {
                 settle(activity.sample());

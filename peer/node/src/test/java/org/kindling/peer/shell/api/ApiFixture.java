@@ -81,43 +81,43 @@ public final class ApiFixture implements AutoCloseable {
         return settle(ApiServer.start(facilities.vertx(), node, options));
     }
 
-    public static ApiFixture mining(Path folder) throws Exception {
-        return new ApiFixture(PeerOptions.in(folder).mining());
+    public static ApiFixture mining(Path directory) throws Exception {
+        return new ApiFixture(PeerOptions.in(directory).mining());
     }
 
-    public static ApiFixture idle(Path folder) throws Exception {
-        return new ApiFixture(PeerOptions.in(folder));
+    public static ApiFixture idle(Path directory) throws Exception {
+        return new ApiFixture(PeerOptions.in(directory));
     }
 
     /** The only validator of its network: it makes a block every half a second, and its vote alone makes them final. */
-    public static ApiFixture validating(Path folder) throws Exception {
-        return founding(folder, List.of(ValidatorNetworkFixture.in(folder, 1_000)));
+    public static ApiFixture validating(Path directory) throws Exception {
+        return founding(directory, List.of(ValidatorNetworkFixture.in(directory, 1_000)));
     }
 
     /**
      * The same, but three quarters of the stake belong to a validator that is offline. The owner of the rich account
      * may declare it permanently offline.
      */
-    public static ApiFixture outvoted(Path folder) throws Exception {
+    public static ApiFixture outvoted(Path directory) throws Exception {
         List<Voting.Founder> founders =
-                List.of(ValidatorNetworkFixture.in(folder, 1_000), ValidatorNetworkFixture.founder(key(212), 3_000));
+                List.of(ValidatorNetworkFixture.in(directory, 1_000), ValidatorNetworkFixture.founder(key(212), 3_000));
         NetworkSpec network = ValidatorNetworkFixture.found(spec("founders"), founders);
-        return new ApiFixture(PeerOptions.in(folder).mining(), withOperator(network, RICH.publicKey()));
+        return new ApiFixture(PeerOptions.in(directory).mining(), withOperator(network, RICH.publicKey()));
     }
 
     /** The only validator of a private network whose administrator is the owner of the rich account. */
-    public static ApiFixture ofPrivateNetwork(Path folder) throws Exception {
+    public static ApiFixture ofPrivateNetwork(Path directory) throws Exception {
         NetworkSpec open =
-                ValidatorNetworkFixture.found(spec("club"), List.of(ValidatorNetworkFixture.in(folder, 1_000)));
+                ValidatorNetworkFixture.found(spec("club"), List.of(ValidatorNetworkFixture.in(directory, 1_000)));
         return new ApiFixture(
-                PeerOptions.in(folder),
+                PeerOptions.in(directory),
                 open.with(new MembershipRules(
                         MembershipRules.Access.PRIVATE, Hash.sha256().bytes(), 1, List.of(RICH.publicKey()))));
     }
 
-    private static ApiFixture founding(Path folder, List<Voting.Founder> founders) throws Exception {
+    private static ApiFixture founding(Path directory, List<Voting.Founder> founders) throws Exception {
         return new ApiFixture(
-                PeerOptions.in(folder).mining(), ValidatorNetworkFixture.found(spec("founders"), founders));
+                PeerOptions.in(directory).mining(), ValidatorNetworkFixture.found(spec("founders"), founders));
     }
 
     private static NetworkSpec withOperator(NetworkSpec like, PublicKey operator) {
@@ -140,19 +140,19 @@ public final class ApiFixture implements AutoCloseable {
                         new Voting.Operators(1, List.of(operator))));
     }
 
-    static ApiFixture asking(Path folder, List<String> trackers) throws Exception {
-        return new ApiFixture(PeerOptions.in(folder).asking(trackers));
+    static ApiFixture asking(Path directory, List<String> trackers) throws Exception {
+        return new ApiFixture(PeerOptions.in(directory).asking(trackers));
     }
 
     /** The peer knows another one, which does not answer. */
-    public static ApiFixture cutOff(Path folder) throws Exception {
-        return cutOff(folder, spec("loner"));
+    public static ApiFixture cutOff(Path directory) throws Exception {
+        return cutOff(directory, spec("loner"));
     }
 
-    /** The same, in the network of an earlier peer in this folder. */
-    public static ApiFixture cutOff(Path folder, NetworkSpec network) throws Exception {
+    /** The same, in the network of an earlier peer in this directory. */
+    public static ApiFixture cutOff(Path directory, NetworkSpec network) throws Exception {
         Door deserted = new Door(NodeId.of(RICH.publicKey()), new Endpoint("127.0.0.1", 1));
-        return new ApiFixture(PeerOptions.in(folder).knowing(List.of(deserted)), network);
+        return new ApiFixture(PeerOptions.in(directory).knowing(List.of(deserted)), network);
     }
 
     static NetworkSpec spec(String name) {

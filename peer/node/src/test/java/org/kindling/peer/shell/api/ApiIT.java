@@ -33,8 +33,8 @@ final class ApiIT {
     private ApiDescription description;
 
     @BeforeAll
-    void aPeerMines(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.mining(folder);
+    void aPeerMines(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.mining(directory);
         description = new ApiDescription(peer.get("/openapi.yaml").text());
         peer.until(view -> view.head().height().value() >= 2);
     }
@@ -83,8 +83,8 @@ final class ApiIT {
     }
 
     @Test
-    void aPeerThatKnowsOthersAndReachesNoneIsNotReady(@TempDir Path folder) throws Exception {
-        try (ApiFixture cutOff = ApiFixture.cutOff(folder)) {
+    void aPeerThatKnowsOthersAndReachesNoneIsNotReady(@TempDir Path directory) throws Exception {
+        try (ApiFixture cutOff = ApiFixture.cutOff(directory)) {
             RawResponse answer = cutOff.get("/readyz");
 
             description.holdAgainst("GET", "/readyz", answer);
@@ -96,8 +96,8 @@ final class ApiIT {
     }
 
     @Test
-    void aFailedConnectionHasAReasonCodeBesideItsText(@TempDir Path folder) throws Exception {
-        try (ApiFixture cutOff = ApiFixture.cutOff(folder)) {
+    void aFailedConnectionHasAReasonCodeBesideItsText(@TempDir Path directory) throws Exception {
+        try (ApiFixture cutOff = ApiFixture.cutOff(directory)) {
             RawResponse answer = cutOff.get("/v1/discovery");
             for (int i = 0; i < 10_000 && answer.json().getJsonArray("refusals").isEmpty(); i++) {
                 answer = cutOff.get("/v1/discovery");

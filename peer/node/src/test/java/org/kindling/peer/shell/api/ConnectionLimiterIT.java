@@ -21,8 +21,8 @@ final class ConnectionLimiterIT {
     private ApiFixture peer;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.idle(folder);
+    void start(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.idle(directory);
     }
 
     @AfterEach

@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 
 /** What {@code /v1/status} says about damaged files and an index that cannot be written. */
 final class DiskHealthIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aHealthyPeerHasACompleteIndexAndNoRepairs() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             peer.until(view -> view.head().height().value() >= 2);
 
             JsonObject status = status(peer);
@@ -29,12 +29,12 @@ final class DiskHealthIT {
 
     @Test
     void anIndexThatCannotBeWrittenIsReportedAndRecoversWithoutARestart() throws Exception {
-        try (PeerFolder ofAPeer = PeerFolder.open(folder, report -> {})) {
+        try (DataDirectory ofAPeer = DataDirectory.open(directory, report -> {})) {
             ofAPeer.nodeKey(new SecureRandom());
         }
-        Path inTheWay = folder.resolve("index").resolve("transactions.db").resolve("full");
+        Path inTheWay = directory.resolve("index").resolve("transactions.db").resolve("full");
         Files.createDirectories(inTheWay);
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             peer.until(view -> view.head().height().value() >= 2);
             peer.post("/v1/instructions/stop-mining", "{}");
 

@@ -22,8 +22,8 @@ final class EventStreamIT {
     private ApiFixture peer;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.idle(folder);
+    void start(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.idle(directory);
     }
 
     @AfterEach

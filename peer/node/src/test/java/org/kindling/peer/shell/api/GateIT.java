@@ -24,8 +24,8 @@ final class GateIT {
     private ApiFixture peer;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.idle(folder);
+    void start(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.idle(directory);
     }
 
     @AfterEach

@@ -29,8 +29,8 @@ final class HttpStandardsIT {
     private final Map<String, Set<String>> methodsOfPaths = new TreeMap<>();
 
     @BeforeAll
-    void start(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.idle(folder);
+    void start(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.idle(directory);
         for (String operation : new ApiDescription(peer.get("/openapi.yaml").text()).operations()) {
             String[] methodAndPath = operation.split(" ", 2);
             methodsOfPaths

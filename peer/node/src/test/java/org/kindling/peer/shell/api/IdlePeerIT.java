@@ -11,8 +11,8 @@ import org.kindling.tracker.Patience;
 /** What a peer reports is current even if nothing happens to it. */
 final class IdlePeerIT {
     @Test
-    void aBanIsNotListedAfterItsEnd(@TempDir Path folder) throws Exception {
-        try (ApiFixture peer = ApiFixture.idle(folder)) {
+    void aBanIsNotListedAfterItsEnd(@TempDir Path directory) throws Exception {
+        try (ApiFixture peer = ApiFixture.idle(directory)) {
             peer.post("/v1/bans", "{\"whom\":\"203.0.113.7\",\"seconds\":1,\"reason\":\"floods\"}");
             Instant over = Instant.now().plusSeconds(2);
 

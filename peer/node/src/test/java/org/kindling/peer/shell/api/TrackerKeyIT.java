@@ -47,13 +47,13 @@ final class TrackerKeyIT {
     }
 
     @Test
-    void itIsInNoInvitationStatusEventOrLogLine(@TempDir Path folder) throws Exception {
+    void itIsInNoInvitationStatusEventOrLogLine(@TempDir Path directory) throws Exception {
         String base = "http://127.0.0.1:" + tracker.actualPort();
         List<String> urls = List.of(
                 base + "/" + KEY + "/announce", base + "/announce.php?passkey=" + KEY, base + "/announce/" + KEY);
         Queue<String> facts = new ConcurrentLinkedQueue<>();
 
-        try (ApiFixture peer = ApiFixture.asking(folder, urls)) {
+        try (ApiFixture peer = ApiFixture.asking(directory, urls)) {
             peer.node.listen(fact -> facts.add(fact.description().toString()));
             peer.until(view -> view.neighbourhood().sources().stream()
                     .filter(source -> source.kind().equals("tracker"))

@@ -31,8 +31,8 @@ final class WriteHandlersIT {
     private ApiFixture peer;
 
     @BeforeAll
-    void aPeerWaits(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.idle(folder);
+    void aPeerWaits(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.idle(directory);
     }
 
     @AfterAll

@@ -36,7 +36,7 @@ final class CrashStatesTest {
     private static final int CONTENT_MAX = 4_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final AtomicReference<FaultyFile> disk = new AtomicReference<>();
     private final List<Operation> operations = new ArrayList<>();
@@ -94,8 +94,8 @@ final class CrashStatesTest {
 
         for (int state = 0; state < STATES; state++) {
             int changes = 1 + chance.nextInt(disk.get().changes());
-            Files.deleteIfExists(folder.resolve("state.log"));
-            Files.write(folder.resolve("state.log"), disk.get().afterPowerCut(changes, chance));
+            Files.deleteIfExists(directory.resolve("state.log"));
+            Files.write(directory.resolve("state.log"), disk.get().afterPowerCut(changes, chance));
             LogOpening.Opened<byte[]> opened =
                     opening("state.log", ChannelFile::open).open(content -> content);
             assertHonest(contents(opened), changes);
@@ -104,7 +104,7 @@ final class CrashStatesTest {
                 assertThat(reopened()).hasSize(opened.frames().size() + 1);
             }
             opened.log().close();
-            torn += Files.exists(folder.resolve("state.log.torn-1")) ? 1 : 0;
+            torn += Files.exists(directory.resolve("state.log.torn-1")) ? 1 : 0;
         }
 
         assertThat(torn).isPositive();
@@ -130,7 +130,12 @@ final class CrashStatesTest {
 
     private LogOpening opening(String name, LogFile.Opener opener) {
         return new LogOpening(
-                folder.resolve(name), LogHeader.OWN, TestBlocks.SPEC.id(), CONTENT_MAX, opener, new RecordedReports());
+                directory.resolve(name),
+                LogHeader.OWN,
+                TestBlocks.SPEC.id(),
+                CONTENT_MAX,
+                opener,
+                new RecordedReports());
     }
 
     private List<byte[]> reopened() throws IOException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -22,15 +22,15 @@ import org.kindling.protocol.ledger.NetworkSpec;
 @Tag("bench")
 final class LongChainBench {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, 10_000, 100_000, 1_000_000})
     void open(int blocks) throws IOException {
-        BlockHeader tip = LongChain.write(folder, blocks);
+        BlockHeader tip = LongChain.write(directory, blocks);
         long before = usedBytes();
         long start = System.nanoTime();
-        try (PeerFolder home = PeerFolder.open(folder, report -> {})) {
+        try (DataDirectory home = DataDirectory.open(directory, report -> {})) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
                 Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());

@@ -34,7 +34,7 @@ public final class StorageBench {
     private static final int FRAMES = 100_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
 
@@ -62,7 +62,7 @@ public final class StorageBench {
             }
             say("blocks read and checked", 20_000, start);
             Index index = new DiskIndex(
-                    folder.resolve("index"),
+                    directory.resolve("index"),
                     log,
                     TestBlocks.SPEC,
                     reports,
@@ -86,17 +86,21 @@ public final class StorageBench {
         Snapshot snapshot = new Snapshot(Hash.ZERO, Height.of(1), state, MountainRange.EMPTY, Bytes.EMPTY);
         assertThat(state.root()).isNotEqualTo(Hash.ZERO);
         long[] start = start();
-        SnapshotFile.write(folder.resolve("state.snap"), TestBlocks.SPEC.id(), snapshot);
+        SnapshotFile.write(directory.resolve("state.snap"), TestBlocks.SPEC.id(), snapshot);
         say("accounts written to a snapshot", FRAMES, start);
         start = start();
-        Snapshot read = SnapshotFile.read(folder.resolve("state.snap"), TestBlocks.SPEC.id());
+        Snapshot read = SnapshotFile.read(directory.resolve("state.snap"), TestBlocks.SPEC.id());
         assertThat(read.state().root()).isEqualTo(state.root());
         say("accounts read from a snapshot, root recomputed", FRAMES, start);
     }
 
     private BlockLog open() throws IOException {
         return BlockLog.open(
-                folder.resolve("blocks.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports, (file, frozen) -> {});
+                directory.resolve("blocks.log"),
+                TestBlocks.SPEC.id(),
+                ChannelFile::open,
+                reports,
+                (file, frozen) -> {});
     }
 
     private static long[] start() {

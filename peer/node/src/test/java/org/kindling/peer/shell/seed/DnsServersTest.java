@@ -10,11 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DnsServersTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void theServersOfTheCurrentNetworkAreUsed() throws Exception {
-        Path file = Files.writeString(folder.resolve("resolv.conf"), "nameserver 192.0.2.1\n");
+        Path file = Files.writeString(directory.resolve("resolv.conf"), "nameserver 192.0.2.1\n");
         DnsServers servers = new DnsServers(file);
 
         assertThat(first(servers)).isEqualTo("192.0.2.1");
@@ -24,7 +24,7 @@ final class DnsServersTest {
 
     @Test
     void withoutAConfiguredServerNoOtherIsAsked() throws Exception {
-        DnsServers none = new DnsServers(Files.writeString(folder.resolve("resolv.conf"), "search example\n"));
+        DnsServers none = new DnsServers(Files.writeString(directory.resolve("resolv.conf"), "search example\n"));
 
         assertThatThrownBy(none::read).hasMessageStartingWith("this machine has no DNS server");
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.shell.disk.LongChain;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 
@@ -25,20 +25,20 @@ final class NetworkFileTest {
     private static final int SHA_256_BYTES = 32;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aNewPeerHasTheWholeChainAndAnIdentityOfItsOwn() throws IOException {
-        BlockHeader tip = LongChain.write(folder.resolve("old"), 2_000);
+        BlockHeader tip = LongChain.write(directory.resolve("old"), 2_000);
 
         export();
         NetworkFile.Summary imported = imported("new");
 
         assertThat(imported.block()).isEqualTo(tip.id());
-        assertThat(PeerFolder.nodeId(folder.resolve("new")))
+        assertThat(DataDirectory.nodeId(directory.resolve("new")))
                 .isPresent()
-                .isNotEqualTo(PeerFolder.nodeId(folder.resolve("old")));
-        try (PeerFolder data = PeerFolder.open(folder.resolve("new"), report -> {});
+                .isNotEqualTo(DataDirectory.nodeId(directory.resolve("old")));
+        try (DataDirectory data = DataDirectory.open(directory.resolve("new"), report -> {});
                 Store store = data.store(imported.spec(), Runnable::run)) {
             RecoveredState state = store.recoveredState();
             assertThat(store.archive().frozen().height()).isEqualTo(768);
@@ -49,7 +49,7 @@ final class NetworkFileTest {
 
     @Test
     void onlyTheOwnerCanReadTheFileAndNothingElseIsLeft() throws IOException {
-        LongChain.write(folder.resolve("old"), 3);
+        LongChain.write(directory.resolve("old"), 3);
 
         export();
 
@@ -61,7 +61,7 @@ final class NetworkFileTest {
 
     @Test
     void aDamagedOrTruncatedFileCreatesNothing() throws IOException {
-        LongChain.write(folder.resolve("old"), 3);
+        LongChain.write(directory.resolve("old"), 3);
         export();
         byte[] intact = Files.readAllBytes(file());
 
@@ -78,7 +78,7 @@ final class NetworkFileTest {
 
     @Test
     void aMissingBlockIsNoticedEvenIfTheChecksumMatches() throws IOException {
-        LongChain.write(folder.resolve("old"), 3);
+        LongChain.write(directory.resolve("old"), 3);
         export();
         ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(file()));
         int height = Long.BYTES + 2 * Integer.BYTES + file.getInt(Long.BYTES + Integer.BYTES);
@@ -100,7 +100,7 @@ final class NetworkFileTest {
 
     @Test
     void anotherKindOfFileAndALaterFormatAreNamed() throws IOException {
-        LongChain.write(folder.resolve("old"), 3);
+        LongChain.write(directory.resolve("old"), 3);
         export();
         byte[] later = Files.readAllBytes(file());
         later[Long.BYTES + Integer.BYTES - 1] = 2;
@@ -114,19 +114,19 @@ final class NetworkFileTest {
     }
 
     private void export() throws IOException {
-        new NetworkExport(folder.resolve("old"), file()).run(percent -> {});
+        new NetworkExport(directory.resolve("old"), file()).run(percent -> {});
     }
 
     private NetworkFile.Summary imported(String data) throws IOException {
-        return new NetworkImport(file(), folder.resolve(data)).run(percent -> {});
+        return new NetworkImport(file(), directory.resolve(data)).run(percent -> {});
     }
 
     private Path file() {
-        return folder.resolve("network");
+        return directory.resolve("network");
     }
 
     private Stream<String> names() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).toList().stream();
         }
     }

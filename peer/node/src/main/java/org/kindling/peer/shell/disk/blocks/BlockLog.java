@@ -102,11 +102,11 @@ public final class BlockLog implements Archive, Closeable {
             throws IOException {
         LogOpening opening =
                 new LogOpening(path, LogHeader.BLOCKS, network, LedgerReader.BLOCK_BYTES_MAX, opener, reports);
-        Path folder = path.resolveSibling(FROZEN);
+        Path directory = path.resolveSibling(FROZEN);
         AtomicReference<@Nullable FrozenBlocks> frozen = new AtomicReference<>();
         LogOpening.Opened<BlockHeader> opened = opening.open(LedgerReader::headerOfBlock, log -> {
             close(frozen.get());
-            FrozenBlocks found = FrozenBlocks.open(folder, log, opener, reports);
+            FrozenBlocks found = FrozenBlocks.open(directory, log, opener, reports);
             frozen.set(found);
             preparation.run(log, found);
             return found.readFrom();

@@ -36,7 +36,7 @@ import org.kindling.protocol.ledger.LedgerReader;
 public final class FrozenBlocks implements FrozenChain, Closeable {
     private static final int HEADER_BYTES_MAX = 512;
 
-    private final Path folder;
+    private final Path directory;
     private final FrameLog log;
     private final LogFile.Opener opener;
     private final Consumer<DiskReport> reports;
@@ -60,26 +60,26 @@ public final class FrozenBlocks implements FrozenChain, Closeable {
     }
 
     /** @param log the block log */
-    private FrozenBlocks(Path folder, FrameLog log, LogFile.Opener opener, Consumer<DiskReport> reports) {
-        this.folder = folder;
+    private FrozenBlocks(Path directory, FrameLog log, LogFile.Opener opener, Consumer<DiskReport> reports) {
+        this.directory = directory;
         this.log = log;
         this.opener = opener;
         this.reports = reports;
     }
 
-    static FrozenBlocks open(Path folder, FrameLog log, LogFile.Opener opener, Consumer<DiskReport> reports)
+    static FrozenBlocks open(Path directory, FrameLog log, LogFile.Opener opener, Consumer<DiskReport> reports)
             throws IOException {
-        FrozenBlocks frozen = new FrozenBlocks(folder, log, opener, reports);
-        if (Files.exists(folder)) {
+        FrozenBlocks frozen = new FrozenBlocks(directory, log, opener, reports);
+        if (Files.exists(directory)) {
             frozen.files = frozen.openFiles();
         }
         return frozen;
     }
 
     private OpenFiles openFiles() throws IOException {
-        PrivateFiles.createFolder(folder);
-        FrozenPages pages = FrozenPages.open(folder.resolve("pages"), log.salt(), opener, reports);
-        FrozenIds ids = FrozenIds.open(folder, pages.pages(), opener);
+        PrivateFiles.createDirectory(directory);
+        FrozenPages pages = FrozenPages.open(directory.resolve("pages"), log.salt(), opener, reports);
+        FrozenIds ids = FrozenIds.open(directory, pages.pages(), opener);
         OpenFiles opened = new OpenFiles(pages, ids);
         opened.addIds();
         return opened;
@@ -164,10 +164,10 @@ public final class FrozenBlocks implements FrozenChain, Closeable {
         close();
         files = null;
         isBulk = false;
-        if (!Files.exists(folder)) {
+        if (!Files.exists(directory)) {
             return;
         }
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory)) {
             for (Path file : found) {
                 Files.delete(file);
             }
@@ -280,7 +280,7 @@ public final class FrozenBlocks implements FrozenChain, Closeable {
         } catch (IOException e) {
             reports.accept(new DiskReport(
                     DiskReport.Kind.DAMAGE_SKIPPED,
-                    folder,
+                    directory,
                     "positions of old blocks cannot be read: " + e.getMessage()));
             return Optional.empty();
         }

@@ -35,7 +35,7 @@ final class FrozenIds implements Closeable {
 
     private static final Pattern NAME = Pattern.compile("ids-([0-9]{8})\\+([0-9]{1,8})");
 
-    private final Path folder;
+    private final Path directory;
     private final LogFile.Opener opener;
     private final List<Table> tables = new ArrayList<>();
 
@@ -50,16 +50,16 @@ final class FrozenIds implements Closeable {
         }
     }
 
-    private FrozenIds(Path folder, LogFile.Opener opener) {
-        this.folder = folder;
+    private FrozenIds(Path directory, LogFile.Opener opener) {
+        this.directory = directory;
         this.opener = opener;
     }
 
     /** Opens the files that belong to the first {@code pages} pages and deletes all others. */
-    static FrozenIds open(Path folder, int pages, LogFile.Opener opener) throws IOException {
-        FrozenIds ids = new FrozenIds(folder, opener);
+    static FrozenIds open(Path directory, int pages, LogFile.Opener opener) throws IOException {
+        FrozenIds ids = new FrozenIds(directory, opener);
         List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "ids-*")) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "ids-*")) {
             found.forEach(files::add);
         }
         files.sort(Comparator.comparing(Path::toString));
@@ -139,8 +139,8 @@ final class FrozenIds implements Closeable {
     }
 
     private Table write(int first, int pages, byte[] content) throws IOException {
-        Path path = folder.resolve(String.format(Locale.ROOT, "ids-%08d+%d", first, pages));
-        Path temporary = folder.resolve("ids.new");
+        Path path = directory.resolve(String.format(Locale.ROOT, "ids-%08d+%d", first, pages));
+        Path temporary = directory.resolve("ids.new");
         PrivateFiles.deletingOnFailure(temporary, () -> {
             PrivateFiles.write(temporary, content);
             PrivateFiles.replace(temporary, path);
@@ -164,7 +164,7 @@ final class FrozenIds implements Closeable {
         while (pages() > page) {
             Table last = tables.remove(tables.size() - 1);
             delete(last);
-            PrivateFiles.syncFolder(last.path());
+            PrivateFiles.syncDirectory(last.path());
         }
     }
 

@@ -65,7 +65,7 @@ public final class DiskIndex extends Index {
     /** Each costs reading a block: up to two seconds in all if the blocks are full. */
     private static final int SKIPPED_LINES_MAX = 200;
 
-    private final Path folder;
+    private final Path directory;
     private final BlockLog blocks;
     private final Amount reward;
     private final VoteRewards votes;
@@ -96,10 +96,10 @@ public final class DiskIndex extends Index {
     public record Environment(InstantSource clock, Executor readers) {}
 
     public DiskIndex(
-            Path folder, BlockLog blocks, NetworkSpec spec, Consumer<DiskReport> reports, Environment environment)
+            Path directory, BlockLog blocks, NetworkSpec spec, Consumer<DiskReport> reports, Environment environment)
             throws IOException {
-        PrivateFiles.createFolder(folder);
-        this.folder = folder;
+        PrivateFiles.createDirectory(directory);
+        this.directory = directory;
         this.blocks = blocks;
         this.reward = spec.blockReward();
         this.votes = new VoteRewards(spec);
@@ -107,15 +107,15 @@ public final class DiskIndex extends Index {
         this.clock = environment.clock();
         this.readers = environment.readers();
         this.path = new IndexPath(blocks::entry);
-        Path markPath = folder.resolveSibling(folder.getFileName() + ".clean");
-        this.mark = new CleanShutdownMark(markPath, IndexTables.files(folder), reports);
+        Path markPath = directory.resolveSibling(directory.getFileName() + ".clean");
+        this.mark = new CleanShutdownMark(markPath, IndexTables.files(directory), reports);
         boolean wasMarked = mark.exists();
         Optional<CleanShutdownMark.Reach> clean = mark.take();
         if (clean.isPresent()) {
             resume(clean.get());
         } else if (mark.isOfOtherVersion()) {
             rebuild(DiskReport.Kind.MADE_AGAIN, "another release wrote it in a different format");
-        } else if (IndexTables.files(folder).stream().anyMatch(Files::exists)) {
+        } else if (IndexTables.files(directory).stream().anyMatch(Files::exists)) {
             DiskReport.Kind kind = wasMarked ? DiskReport.Kind.REBUILT : DiskReport.Kind.MADE_AGAIN;
             rebuild(kind, wasMarked ? "its files have changed since it was closed" : "the previous run ended suddenly");
         }
@@ -454,11 +454,11 @@ public final class DiskIndex extends Index {
 
     private IndexTables open() {
         try {
-            PrivateFiles.createFolder(folder);
+            PrivateFiles.createDirectory(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return IndexTables.open(folder);
+        return IndexTables.open(directory);
     }
 
     /** A wait longer than the pause means that the clock was set back, and ends it. */
@@ -481,7 +481,7 @@ public final class DiskIndex extends Index {
         String cause = why;
         boolean isDeleted = true;
         try {
-            IndexTables.delete(folder);
+            IndexTables.delete(directory);
         } catch (IOException e) {
             isDeleted = false;
             cause = why + ", and its files cannot be deleted: " + e;
@@ -489,12 +489,12 @@ public final class DiskIndex extends Index {
         if (isDeleted && rebuilds <= QUICK_REBUILDS_MAX) {
             pause = Duration.ZERO;
             progress = IndexProgress.rebuilding(cause);
-            reports.accept(new DiskReport(kind, folder, cause + "; it is rebuilt from the block log"));
+            reports.accept(new DiskReport(kind, directory, cause + "; it is rebuilt from the block log"));
         } else {
             pause = pauseAfter(rebuilds);
             progress = IndexProgress.failed(cause, now.plus(pause));
             reports.accept(new DiskReport(
-                    DiskReport.Kind.REBUILT, folder, cause + "; it is rebuilt from the block log after a pause"));
+                    DiskReport.Kind.REBUILT, directory, cause + "; it is rebuilt from the block log after a pause"));
         }
     }
 
@@ -517,7 +517,8 @@ public final class DiskIndex extends Index {
             closing.accept(opened);
             return true;
         } catch (RuntimeException | AssertionError | IOError e) {
-            reports.accept(new DiskReport(DiskReport.Kind.WRITE_FAILED, folder, "the index could not be closed: " + e));
+            reports.accept(
+                    new DiskReport(DiskReport.Kind.WRITE_FAILED, directory, "the index could not be closed: " + e));
             return false;
         }
     }
@@ -540,7 +541,7 @@ public final class DiskIndex extends Index {
             } catch (IOException e) {
                 reports.accept(new DiskReport(
                         DiskReport.Kind.WRITE_FAILED,
-                        folder,
+                        directory,
                         "the index could not be marked as clean, so the next start rebuilds it: " + e.getMessage()));
             }
         }

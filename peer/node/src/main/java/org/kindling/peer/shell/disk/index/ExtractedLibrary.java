@@ -79,8 +79,8 @@ final class ExtractedLibrary {
         }
     }
 
-    private static List<Path> children(Path folder) throws IOException {
-        try (Stream<Path> all = Files.list(folder)) {
+    private static List<Path> children(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
             return all.toList();
         }
     }

@@ -61,9 +61,9 @@ final class IndexTables implements Closeable {
         this.lines = new PositionTable(historiesFile, "lines", LINES_GATHERED_MAX);
     }
 
-    static IndexTables open(Path folder) {
+    static IndexTables open(Path directory) {
         ExtractedLibrary.load();
-        List<Path> files = files(folder);
+        List<Path> files = files(directory);
         DB transactions = database(files.get(0));
         try {
             IndexTables tables = new IndexTables(transactions, database(files.get(1)));
@@ -80,13 +80,13 @@ final class IndexTables implements Closeable {
         }
     }
 
-    static List<Path> files(Path folder) {
-        return List.of(folder.resolve("transactions.db"), folder.resolve("histories.db"));
+    static List<Path> files(Path directory) {
+        return List.of(directory.resolve("transactions.db"), directory.resolve("histories.db"));
     }
 
     /** Deletes the files. */
-    static void delete(Path folder) throws IOException {
-        for (Path file : files(folder)) {
+    static void delete(Path directory) throws IOException {
+        for (Path file : files(directory)) {
             Files.deleteIfExists(file);
         }
     }

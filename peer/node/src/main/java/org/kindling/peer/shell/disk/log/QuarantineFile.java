@@ -22,9 +22,9 @@ final class QuarantineFile {
     static Path next(Path file, String kind) throws IOException {
         String beginning = file.getFileName() + "." + kind + "-";
         NavigableMap<Integer, Path> taken = new TreeMap<>();
-        try (DirectoryStream<Path> folder =
+        try (DirectoryStream<Path> directory =
                 Files.newDirectoryStream(file.toAbsolutePath().getParent())) {
-            for (Path other : folder) {
+            for (Path other : directory) {
                 String name = other.getFileName().toString();
                 if (name.startsWith(beginning)
                         && name.substring(beginning.length()).matches("[1-9][0-9]{0,8}")) {

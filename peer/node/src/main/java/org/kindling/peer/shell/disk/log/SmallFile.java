@@ -72,7 +72,7 @@ public record SmallFile(Path path, Consumer<DiskReport> reports) {
         if (exists()) {
             Files.deleteIfExists(path);
             Files.deleteIfExists(old());
-            PrivateFiles.syncFolder(path);
+            PrivateFiles.syncDirectory(path);
         }
     }
 

@@ -13,13 +13,13 @@ public final class WriteFaults {
 
     private WriteFaults() {}
 
-    /** @param folder where the write failed */
-    public static StorageFault of(Exception failure, Path folder) {
+    /** @param directory where the write failed */
+    public static StorageFault of(Exception failure, Path directory) {
         if (failure instanceof LogStoppedException) {
             return StorageFault.NEEDS_RESTART;
         }
         try {
-            FileStore disk = Files.getFileStore(folder);
+            FileStore disk = Files.getFileStore(directory);
             if (disk.isReadOnly()) {
                 return StorageFault.READ_ONLY;
             }

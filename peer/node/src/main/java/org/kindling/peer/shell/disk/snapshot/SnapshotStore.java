@@ -38,16 +38,16 @@ public final class SnapshotStore {
     /** Suffix while a file is being written. After a crash such a file is never reused, so opening deletes it. */
     private static final String UNFINISHED = ".new";
 
-    private final Path folder;
+    private final Path directory;
     private final NetworkId network;
     private final Executor background;
     private final Consumer<DiskReport> reports;
     private final AtomicReference<@Nullable Snapshot> pending = new AtomicReference<>();
 
-    public SnapshotStore(Path folder, NetworkId network, Executor background, Consumer<DiskReport> reports)
+    public SnapshotStore(Path directory, NetworkId network, Executor background, Consumer<DiskReport> reports)
             throws IOException {
-        PrivateFiles.createFolder(folder);
-        this.folder = folder;
+        PrivateFiles.createDirectory(directory);
+        this.directory = directory;
         this.network = network;
         this.background = background;
         this.reports = reports;
@@ -64,7 +64,7 @@ public final class SnapshotStore {
             } catch (RejectedExecutionException e) {
                 reports.accept(new DiskReport(
                         DiskReport.Kind.WRITE_FAILED,
-                        folder,
+                        directory,
                         "snapshots are no longer written in the background; this one is written at close"));
             }
         }
@@ -76,7 +76,7 @@ public final class SnapshotStore {
         if (snapshot == null) {
             return;
         }
-        Path file = folder.resolve(name(snapshot));
+        Path file = directory.resolve(name(snapshot));
         Path fresh = file.resolveSibling(file.getFileName() + UNFINISHED);
         try {
             PrivateFiles.deletingOnFailure(fresh, () -> {
@@ -172,7 +172,7 @@ public final class SnapshotStore {
 
     private List<Path> named(String pattern) throws IOException {
         List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, pattern)) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, pattern)) {
             found.forEach(files::add);
         }
         return files;

@@ -20,8 +20,8 @@ public final class CredentialFile {
     private final SmallFile file;
     private final Consumer<DiskReport> reports;
 
-    public CredentialFile(Path folder, Consumer<DiskReport> reports) {
-        this.file = new SmallFile(folder.resolve(NAME), reports);
+    public CredentialFile(Path directory, Consumer<DiskReport> reports) {
+        this.file = new SmallFile(directory.resolve(NAME), reports);
         this.reports = reports;
     }
 

@@ -28,13 +28,13 @@ import org.kindling.files.PrivateFiles;
  * @param data directory to copy
  */
 public record PeerBackup(Path data) {
-    private static final List<String> FOLDERS = List.of(FolderInventory.SNAPSHOTS, "frozen");
-    private static final List<String> LOGS = List.of(FolderInventory.BLOCKS, FolderInventory.OWN);
+    private static final List<String> DIRECTORIES = List.of(DirectoryInventory.SNAPSHOTS, "frozen");
+    private static final List<String> LOGS = List.of(DirectoryInventory.BLOCKS, DirectoryInventory.OWN);
     private static final List<String> LEDGER = List.of(
-            FolderInventory.SPEC,
-            FolderInventory.SPEC + ChecksummedFile.OLD,
-            FolderInventory.BLOCKS,
-            FolderInventory.OWN);
+            DirectoryInventory.SPEC,
+            DirectoryInventory.SPEC + ChecksummedFile.OLD,
+            DirectoryInventory.BLOCKS,
+            DirectoryInventory.OWN);
     private static final Pattern NEEDLESS =
             Pattern.compile("lock|api\\.url|backup\\.mark|.*\\.new|.*\\.(torn|corrupt)-[0-9]+");
     private static final long CHUNK_BYTES = 16 << 20;
@@ -59,7 +59,7 @@ public record PeerBackup(Path data) {
     }
 
     private long copyTo(Path target, Predicate<Path> isCopied, IntConsumer percent) throws IOException {
-        if (!Files.exists(data.resolve(FolderInventory.KEY))) {
+        if (!Files.exists(data.resolve(DirectoryInventory.KEY))) {
             throw new IOException("'" + data + "' is no data directory of a peer");
         }
         if (Draft.isTaken(target)) {
@@ -70,7 +70,7 @@ public record PeerBackup(Path data) {
         try (Draft draft = Draft.beside(target)) {
             requireRoom(parentOf(target), bytes);
             Path unfinished = draft.of(target);
-            PrivateFiles.createFolder(unfinished);
+            PrivateFiles.createDirectory(unfinished);
             long copied = 0;
             for (Path file : files) {
                 copied += copy(file, unfinished.resolve(data.relativize(file)), copied, bytes, percent);
@@ -93,18 +93,18 @@ public record PeerBackup(Path data) {
     private List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>(list(data));
         files.removeIf(file -> LOGS.contains(file.getFileName().toString()));
-        for (String folder : FOLDERS) {
-            if (Files.isDirectory(data.resolve(folder))) {
-                files.addAll(list(data.resolve(folder)));
+        for (String directory : DIRECTORIES) {
+            if (Files.isDirectory(data.resolve(directory))) {
+                files.addAll(list(data.resolve(directory)));
             }
         }
         LOGS.stream().map(data::resolve).filter(Files::exists).forEach(files::add);
         return files;
     }
 
-    private static List<Path> list(Path folder) throws IOException {
+    private static List<Path> list(Path directory) throws IOException {
         List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, Files::isRegularFile)) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, Files::isRegularFile)) {
             for (Path file : found) {
                 if (!NEEDLESS.matcher(file.getFileName().toString()).matches()) {
                     files.add(file);

@@ -22,11 +22,11 @@ import org.kindling.protocol.ledger.Slot;
  *
  * @param network hexadecimal id
  * @param node hexadecimal id of the peer that signed last
- * @param folder its data directory
+ * @param directory its data directory
  * @param signed what it has signed; empty if unknown
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record SignerFile(String network, String node, String folder, Optional<LastSigned> signed) {
+public record SignerFile(String network, String node, String directory, Optional<LastSigned> signed) {
     private static final int FIELDS = 3;
     private static final String SLOTS = "[0-9]{1,18} [0-9]{1,18}";
 
@@ -67,7 +67,7 @@ public record SignerFile(String network, String node, String folder, Optional<La
             }
             String slots = signed.map(last -> last.source() + " " + last.target() + "\n")
                     .orElse("");
-            String text = network + " " + node + " " + folder + "\n" + slots;
+            String text = network + " " + node + " " + directory + "\n" + slots;
             Draft.rewrite(file, text.getBytes(StandardCharsets.UTF_8));
         }
     }

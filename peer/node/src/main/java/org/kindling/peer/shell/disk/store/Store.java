@@ -64,7 +64,7 @@ public final class Store implements Closeable {
         this.blocks = blocks;
         this.own = own;
         this.addressBook = addressBook;
-        this.dropped = new SmallFile(addressBook.path().resolveSibling(FolderInventory.DROPPED), reports);
+        this.dropped = new SmallFile(addressBook.path().resolveSibling(DirectoryInventory.DROPPED), reports);
         this.snapshotStore = snapshotStore;
         this.index = index;
         this.reports = reports;
@@ -73,30 +73,30 @@ public final class Store implements Closeable {
     /** Dependencies of a store. */
     record World(LogFile.Opener opener, Executor background, Consumer<DiskReport> reports) {}
 
-    static Store open(Path folder, NetworkSpec spec, World world) throws IOException {
+    static Store open(Path directory, NetworkSpec spec, World world) throws IOException {
         Consumer<DiskReport> reports = world.reports();
         List<Closeable> opened = new ArrayList<>();
         try {
-            OwnLog own = OwnLog.open(folder.resolve(FolderInventory.OWN), spec.id(), world.opener(), reports);
+            OwnLog own = OwnLog.open(directory.resolve(DirectoryInventory.OWN), spec.id(), world.opener(), reports);
             opened.add(own);
             Optional<Checkpoint> lastFinal = own.lastFinal().map(LastFinal::checkpoint);
             BlockLog blocks = BlockLog.open(
-                    folder.resolve(FolderInventory.BLOCKS),
+                    directory.resolve(DirectoryInventory.BLOCKS),
                     spec.id(),
                     world.opener(),
                     reports,
                     new FirstFreezing(spec, lastFinal, reports));
             opened.add(blocks);
             SnapshotStore snapshotStore = new SnapshotStore(
-                    folder.resolve(FolderInventory.SNAPSHOTS), spec.id(), world.background(), reports);
+                    directory.resolve(DirectoryInventory.SNAPSHOTS), spec.id(), world.background(), reports);
             DiskIndex index = new DiskIndex(
-                    folder.resolve("index"),
+                    directory.resolve("index"),
                     blocks,
                     spec,
                     reports,
                     new DiskIndex.Environment(InstantSource.system(), world.background()));
             opened.add(index);
-            SmallFile addressBook = new SmallFile(folder.resolve(FolderInventory.ADDRESSES), reports);
+            SmallFile addressBook = new SmallFile(directory.resolve(DirectoryInventory.ADDRESSES), reports);
             return new Store(spec, blocks, own, addressBook, snapshotStore, index, reports);
         } catch (IOException | RuntimeException e) {
             closeAll(opened, e);

@@ -22,11 +22,11 @@ final class TransactionLookupIT {
     private static final int NEWEST_BLOCKS_MAX = 2;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void noTransactionIsReportedAsUnknownWhileBlocksAreNotIndexed() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             peer.until(view -> view.head().height().value() > 3);
 
             assertThatThrownBy(() -> settle(stranger(peer, 0)))
@@ -39,7 +39,7 @@ final class TransactionLookupIT {
 
     @Test
     void aTransactionInABlockIsKnownWhenSubmittedAgainEvenAfterItsExpiry() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             Height expiry =
                     settle(peer.node.ask(view -> Height.of(view.head().height().value() + 4)));
             Transaction lasting = peer.payment(0);
@@ -57,7 +57,7 @@ final class TransactionLookupIT {
 
     @Test
     void anotherTransactionWithAUsedNonceIsRefused() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             hand(peer, peer.payment(0));
             peer.until(view ->
                     view.account(Address.of(ApiFixture.RICH.publicKey())).nonce() == 1);

@@ -20,8 +20,8 @@ import org.kindling.protocol.ledger.LightClient;
 final class CertificateRouteIT {
     /** Verifies with only the network spec. */
     @Test
-    void whatAPeerProvesToBeFinalConvincesWhoHoldsNoBlocks(@TempDir Path folder) throws Exception {
-        try (ApiFixture peer = ApiFixture.validating(folder)) {
+    void whatAPeerProvesToBeFinalConvincesWhoHoldsNoBlocks(@TempDir Path directory) throws Exception {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
             peer.until(view -> view.certificate().isPresent());
 
             RawResponse answer = peer.get("/v1/finality/certificate");

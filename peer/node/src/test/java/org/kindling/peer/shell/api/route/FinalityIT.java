@@ -20,11 +20,11 @@ import org.kindling.protocol.ledger.Transaction;
 /** The confirmation status of a payment, in networks with and without validators. */
 final class FinalityIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aPaymentIsFinalAsSoonAsItsBlockIs() throws Exception {
-        try (ApiFixture peer = ApiFixture.validating(folder)) {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
             Transaction payment = peer.payment(0);
             assertThat(peer.post("/v1/txs", ApiFixture.body(payment)).status()).isEqualTo(202);
             peer.until(view -> view.account(ApiFixture.POOR).balance().units() == 100);
@@ -57,7 +57,7 @@ final class FinalityIT {
 
     @Test
     void aFinalBlockHasTheTimeOfItsFinalityUnlessItWasFinalBeforeTheStart() throws Exception {
-        try (ApiFixture peer = ApiFixture.validating(folder)) {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
             Instant start = Instant.now();
             long height =
                     ApiFixture.settle(peer.node.ask(view -> view.head().height().value())) + 1;
@@ -82,7 +82,7 @@ final class FinalityIT {
 
     @Test
     void aPeerThatHasFollowedAFewBlocksReportsItsLoad() throws Exception {
-        try (ApiFixture peer = ApiFixture.validating(folder)) {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
             peer.until(view -> view.punctuality().blocks() >= 8);
 
             JsonObject load = get(peer, "/v1/status", "/v1/status").getJsonObject("load");
@@ -94,7 +94,7 @@ final class FinalityIT {
 
     @Test
     void withTooManyValidatorsOfflineAPaymentIsAvailableAndItsBackingReported() throws Exception {
-        try (ApiFixture peer = ApiFixture.outvoted(folder)) {
+        try (ApiFixture peer = ApiFixture.outvoted(directory)) {
             Transaction payment = peer.payment(0);
             peer.post("/v1/txs", ApiFixture.body(payment));
             peer.until(view -> view.account(ApiFixture.POOR).balance().units() == 100);
@@ -138,7 +138,7 @@ final class FinalityIT {
 
     @Test
     void withoutValidatorsVotesAreNotReported() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(folder)) {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
             peer.until(view -> view.head().height().value() > 0);
 
             JsonObject head = get(peer, "/v1/head", "/v1/head");

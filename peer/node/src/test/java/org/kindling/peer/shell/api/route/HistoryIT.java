@@ -41,8 +41,8 @@ final class HistoryIT {
     private String miner;
 
     @BeforeAll
-    void thePeerMinesPayments(@TempDir Path folder) throws Exception {
-        peer = ApiFixture.mining(folder);
+    void thePeerMinesPayments(@TempDir Path directory) throws Exception {
+        peer = ApiFixture.mining(directory);
         description = new ApiDescription(peer.get("/openapi.yaml").text());
         rich = Address.of(RICH.publicKey()).text("kl");
         poor = POOR.text("kl");

@@ -25,8 +25,8 @@ import org.kindling.protocol.ledger.Height;
 /** A route that needs the index answers completely or with 503. */
 final class IncompleteIndexIT {
     @Test
-    void routesAreUnavailableUntilTheIndexHasCaughtUpAndTheClientWaits(@TempDir Path folder) throws Exception {
-        try (ApiFixture peer = ApiFixture.validating(folder)) {
+    void routesAreUnavailableUntilTheIndexHasCaughtUpAndTheClientWaits(@TempDir Path directory) throws Exception {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
             peer.until(view -> view.head().height().value() >= 2);
             Hash first = settle(peer.node.ask(
                     view -> view.headerAt(Height.of(1)).orElseThrow().id()));

@@ -26,11 +26,11 @@ final class MemberRoutesIT {
     private static final String ANOTHER_MACHINE = "X-Forwarded-For";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void theListContainsFoundersAndNewMembers() throws Exception {
-        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(folder)) {
+        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(directory)) {
             MemberChange.Content content =
                     new MemberChange.Content(peer.spec.id(), RICH.publicKey(), Optional.empty(), 0);
             Payload lastAdmin = new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(RICH))));
@@ -49,7 +49,7 @@ final class MemberRoutesIT {
 
     @Test
     void aForecastObjectsToTheRemovalOfTheLastAdministrator() throws Exception {
-        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(folder)) {
+        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(directory)) {
             ApiDescription description =
                     new ApiDescription(peer.get("/openapi.yaml").text());
             String path = "/v1/members/" + RICH.publicKey().hex() + "/forecast";
@@ -72,7 +72,7 @@ final class MemberRoutesIT {
 
     @Test
     void otherMachinesGetNoAnswerWithoutTheToken() throws Exception {
-        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(folder)) {
+        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(directory)) {
             for (String path : List.of("/v1/status", "/v1/head", "/metrics", "/openapi.yaml", "/")) {
                 assertThat(peer.request("GET", path)
                                 .with(ANOTHER_MACHINE, "192.0.2.1")
@@ -97,7 +97,7 @@ final class MemberRoutesIT {
 
     @Test
     void theRulesLeaveThePeerOnlyWithAnInvitation() throws Exception {
-        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(folder)) {
+        try (ApiFixture peer = ApiFixture.ofPrivateNetwork(directory)) {
             assertThat(peer.get("/v1/capsule/file").json().getString("reason")).isEqualTo("private-network");
             assertThat(peer.get("/v1/network").text())
                     .doesNotContain(peer.spec.membership().secret().hex());

@@ -24,11 +24,11 @@ final class MempoolIT {
     private static final int PAYMENTS = 6;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void pagesContainEveryWaitingTransactionOnceAndPaymentsSayWhatTheyAreFor() throws Exception {
-        try (ApiFixture peer = ApiFixture.idle(folder)) {
+        try (ApiFixture peer = ApiFixture.idle(directory)) {
             ApiDescription description =
                     new ApiDescription(peer.get("/openapi.yaml").text());
             for (int nonce = 0; nonce < PAYMENTS; nonce++) {

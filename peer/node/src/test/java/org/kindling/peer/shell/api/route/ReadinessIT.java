@@ -16,13 +16,13 @@ final class ReadinessIT {
     private final AtomicLong clock = new AtomicLong();
 
     @Test
-    void aRestartedPeerBecomesReadyThoughItsWholeNetworkIsDown(@TempDir Path folder) throws Exception {
+    void aRestartedPeerBecomesReadyThoughItsWholeNetworkIsDown(@TempDir Path directory) throws Exception {
         NetworkSpec network;
-        try (ApiFixture before = ApiFixture.mining(folder)) {
+        try (ApiFixture before = ApiFixture.mining(directory)) {
             network = before.spec;
             before.until(view -> view.head().height().value() >= 2);
         }
-        try (ApiFixture restarted = ApiFixture.cutOff(folder, network)) {
+        try (ApiFixture restarted = ApiFixture.cutOff(directory, network)) {
             assertThat(restarted.get("/readyz").json().getString("reason")).isEqualTo("isolated");
 
             Readiness readiness = new Readiness(restarted.node, clock::get);
@@ -34,8 +34,8 @@ final class ReadinessIT {
     }
 
     @Test
-    void aNewPeerWithoutAnyBlockDoesNot(@TempDir Path folder) throws Exception {
-        try (ApiFixture newcomer = ApiFixture.cutOff(folder)) {
+    void aNewPeerWithoutAnyBlockDoesNot(@TempDir Path directory) throws Exception {
+        try (ApiFixture newcomer = ApiFixture.cutOff(directory)) {
             Readiness readiness = new Readiness(newcomer.node, clock::get);
             clock.addAndGet(100 * Readiness.SEARCH_MILLIS);
 
@@ -45,8 +45,8 @@ final class ReadinessIT {
     }
 
     @Test
-    void theFirstPeerOfANetworkIsReadyAtOnce(@TempDir Path folder) throws Exception {
-        try (ApiFixture first = ApiFixture.idle(folder)) {
+    void theFirstPeerOfANetworkIsReadyAtOnce(@TempDir Path directory) throws Exception {
+        try (ApiFixture first = ApiFixture.idle(directory)) {
             assertThat(first.get("/readyz").status()).isEqualTo(200);
         }
     }

@@ -22,8 +22,8 @@ final class StakesIT {
     private static final PublicKey VALIDATOR = RICH.publicKey();
 
     @Test
-    void whatIsStakedAndWhatIsOnItsWayBackIsTold(@TempDir Path folder) throws Exception {
-        try (ApiFixture peer = ApiFixture.validating(folder)) {
+    void whatIsStakedAndWhatIsOnItsWayBackIsTold(@TempDir Path directory) throws Exception {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
             submit(peer, 0, new Payload.Stake(VALIDATOR, Amount.of(900)));
             submit(peer, 1, new Payload.Unstake(VALIDATOR, Amount.of(300)));
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.TestBlocks;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
@@ -23,8 +23,8 @@ final class AppendProcess {
     public static void main(String[] arguments) throws IOException {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Path path = Path.of(arguments[0]);
-        try (PeerFolder folder = PeerFolder.open(path, report -> out.println("report " + report.line()));
-                Store store = folder.store(TestBlocks.SPEC, Runnable::run)) {
+        try (DataDirectory directory = DataDirectory.open(path, report -> out.println("report " + report.line()));
+                Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
             List<BlockHeader> headers = store.recoveredState().headers();
             Hash tip = headers.isEmpty()
                     ? TestBlocks.GENESIS

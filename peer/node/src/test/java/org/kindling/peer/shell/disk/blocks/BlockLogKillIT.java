@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.RecordedReports;
 import org.kindling.peer.shell.disk.TestBlocks;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
@@ -32,7 +32,7 @@ final class BlockLogKillIT {
     private static final int ROUNDS = Boolean.getBoolean("kindling.long") ? 100 : 10;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /**
      * Heights in rising order; one more block may have reached the disk when the process died before printing its
@@ -62,7 +62,7 @@ final class BlockLogKillIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         AppendProcess.class.getName(),
-                        folder.resolve("peer").toString())
+                        directory.resolve("peer").toString())
                 .redirectErrorStream(true)
                 .start();
         StringBuilder said = new StringBuilder();
@@ -93,7 +93,7 @@ final class BlockLogKillIT {
         RecordedReports reports = new RecordedReports();
         List<Transaction> promises =
                 promised.stream().map(TestBlocks::transaction).toList();
-        try (PeerFolder peer = PeerFolder.open(folder.resolve("peer"), reports);
+        try (DataDirectory peer = DataDirectory.open(directory.resolve("peer"), reports);
                 Store store = peer.store(TestBlocks.SPEC, Runnable::run)) {
             List<BlockHeader> headers = store.recoveredState().headers();
             assertThat(headers.size()).isGreaterThanOrEqualTo(promised.get(promised.size() - 1));

@@ -31,7 +31,7 @@ import org.kindling.protocol.ledger.Payload;
 
 final class BlockLogTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
 
@@ -141,7 +141,7 @@ final class BlockLogTest {
             log.append(chain.subList(2, 3));
         }
 
-        assertThat(folder.resolve("blocks.log.torn-1")).hasBinaryContent(torn);
+        assertThat(directory.resolve("blocks.log.torn-1")).hasBinaryContent(torn);
         assertThat(reports.kinds()).containsExactly(DiskReport.Kind.TAIL_CUT);
         try (BlockLog log = open()) {
             assertServes(log, chain);
@@ -163,7 +163,7 @@ final class BlockLogTest {
         }
 
         assertThat(reports.kinds()).containsOnly(DiskReport.Kind.DAMAGE_SKIPPED);
-        assertThat(folder.resolve("blocks.log.corrupt-1")).hasBinaryContent(rotten);
+        assertThat(directory.resolve("blocks.log.corrupt-1")).hasBinaryContent(rotten);
         try (BlockLog log = open()) {
             assertThat(log.headers()).isEqualTo(headers(chain));
             assertServes(log, chain);
@@ -216,7 +216,7 @@ final class BlockLogTest {
             assertServes(log, chain);
         }
 
-        assertThat(folder.resolve("blocks.log.corrupt-1")).hasBinaryContent(headless);
+        assertThat(directory.resolve("blocks.log.corrupt-1")).hasBinaryContent(headless);
         assertThat(reports.kinds()).containsExactly(DiskReport.Kind.IGNORED);
     }
 
@@ -339,8 +339,8 @@ final class BlockLogTest {
             open().close();
         }
 
-        assertThat(folder).isDirectoryNotContaining("glob:**torn-3").isDirectoryContaining("glob:**torn-4");
-        assertThat(folder.resolve("blocks.log.torn-7")).hasBinaryContent(new byte[] {6});
+        assertThat(directory).isDirectoryNotContaining("glob:**torn-3").isDirectoryContaining("glob:**torn-4");
+        assertThat(directory.resolve("blocks.log.torn-7")).hasBinaryContent(new byte[] {6});
     }
 
     @Test
@@ -355,7 +355,7 @@ final class BlockLogTest {
         }
 
         assertThat(reports.lines()).first().asString().contains("rewriting the log failed");
-        assertThat(folder.resolve("blocks.log.new")).doesNotExist();
+        assertThat(directory.resolve("blocks.log.new")).doesNotExist();
     }
 
     private static LogFile fullOnceRewritten(Path file) throws IOException {
@@ -384,7 +384,7 @@ final class BlockLogTest {
     }
 
     private Path path() {
-        return folder.resolve("blocks.log");
+        return directory.resolve("blocks.log");
     }
 
     private void writeOneByOne(List<Block> chain) throws IOException {

@@ -27,7 +27,7 @@ final class DamagedLogTest {
             Boolean.getBoolean("kindling.long") ? 10_000 : Boolean.getBoolean("kindling.seeds.all") ? 1_200 : 240;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private int opened;
 
@@ -71,7 +71,7 @@ final class DamagedLogTest {
     void damageInTheMiddleReportsBothHeightsUntilTheLostBlocksAreBack() throws IOException {
         List<Block> chain = TestBlocks.chain(12, 2);
         byte[] rotten = written(chain);
-        Path copy = folder.resolve("copy");
+        Path copy = directory.resolve("copy");
         clear(copy);
         rotten[offset(chain.get(6)) + 100] ^= 1;
         Files.write(copy.resolve("blocks.log"), rotten);
@@ -94,14 +94,14 @@ final class DamagedLogTest {
     }
 
     private int offset(Block block) throws IOException {
-        try (BlockLog log = open(folder.resolve("whole"), new RecordedReports())) {
+        try (BlockLog log = open(directory.resolve("whole"), new RecordedReports())) {
             return Math.toIntExact(log.entry(block.id()).orElseThrow().place().offset());
         }
     }
 
     /** @return whether nothing was missing */
     private boolean opensHonestly(byte[] bytes, List<Block> chain, int lostMax) throws IOException {
-        Path copy = folder.resolve("copy");
+        Path copy = directory.resolve("copy");
         clear(copy);
         Files.write(copy.resolve("blocks.log"), bytes);
         RecordedReports reports = new RecordedReports();
@@ -137,23 +137,27 @@ final class DamagedLogTest {
     }
 
     private byte[] written(List<Block> chain) throws IOException {
-        clear(folder.resolve("whole"));
-        try (BlockLog log = open(folder.resolve("whole"), new RecordedReports())) {
+        clear(directory.resolve("whole"));
+        try (BlockLog log = open(directory.resolve("whole"), new RecordedReports())) {
             for (Block block : chain) {
                 log.append(List.of(block));
             }
         }
-        return Files.readAllBytes(folder.resolve("whole").resolve("blocks.log"));
+        return Files.readAllBytes(directory.resolve("whole").resolve("blocks.log"));
     }
 
-    private static BlockLog open(Path folder, RecordedReports reports) throws IOException {
+    private static BlockLog open(Path directory, RecordedReports reports) throws IOException {
         return BlockLog.open(
-                folder.resolve("blocks.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports, (file, frozen) -> {});
+                directory.resolve("blocks.log"),
+                TestBlocks.SPEC.id(),
+                ChannelFile::open,
+                reports,
+                (file, frozen) -> {});
     }
 
-    private static void clear(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        try (var files = Files.list(folder)) {
+    private static void clear(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        try (var files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Files.delete(file);
             }

@@ -21,7 +21,7 @@ import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.shell.disk.LongChain;
 import org.kindling.peer.shell.disk.RecordedReports;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -36,12 +36,12 @@ final class FirstFreezingIT {
     private static final int NANOS_MAX = 400_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aKilledFirstStartIsContinuedByTheNextOne() throws IOException, InterruptedException {
-        BlockHeader tip = LongChain.write(folder, BLOCKS);
+        BlockHeader tip = LongChain.write(directory, BLOCKS);
         RandomGenerator chance = new SplittableRandom(13);
 
         for (int round = 0; round < ROUNDS; round++) {
@@ -54,7 +54,7 @@ final class FirstFreezingIT {
     }
 
     private void removeFrozen() throws IOException {
-        Path frozen = folder.resolve("frozen");
+        Path frozen = directory.resolve("frozen");
         try (DirectoryStream<Path> files = Files.newDirectoryStream(frozen)) {
             for (Path file : files) {
                 Files.delete(file);
@@ -70,7 +70,7 @@ final class FirstFreezingIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         FirstFreezingProcess.class.getName(),
-                        folder.toString())
+                        directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader out =
@@ -84,7 +84,7 @@ final class FirstFreezingIT {
 
     private void assertWhole(BlockHeader tip) throws IOException {
         RecordedReports reports = new RecordedReports();
-        try (PeerFolder home = PeerFolder.open(folder, reports)) {
+        try (DataDirectory home = DataDirectory.open(directory, reports)) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
                 Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());

@@ -2,7 +2,7 @@ package org.kindling.peer.shell.disk.blocks;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** Opens the ledger in a data directory, and prints a line before and after. */
@@ -10,10 +10,10 @@ final class FirstFreezingProcess {
     private FirstFreezingProcess() {}
 
     public static void main(String[] arguments) throws IOException {
-        try (PeerFolder folder = PeerFolder.open(Path.of(arguments[0]), report -> {})) {
-            NetworkSpec spec = folder.networkSpec().orElseThrow();
+        try (DataDirectory directory = DataDirectory.open(Path.of(arguments[0]), report -> {})) {
+            NetworkSpec spec = directory.networkSpec().orElseThrow();
             System.out.println("opening");
-            folder.store(spec, Runnable::run).close();
+            directory.store(spec, Runnable::run).close();
             System.out.println("open");
         }
     }

@@ -26,7 +26,7 @@ final class FrozenBlocksTest {
     private static final int BLOCKS = FROZEN + 10;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
     private final List<Block> chain = TestBlocks.chain(BLOCKS, 0);
@@ -63,7 +63,7 @@ final class FrozenBlocksTest {
 
     @Test
     void lostIdsAreWrittenAgain() throws IOException {
-        try (var found = Files.newDirectoryStream(folder.resolve("frozen"), "ids-*")) {
+        try (var found = Files.newDirectoryStream(directory.resolve("frozen"), "ids-*")) {
             for (Path file : found) {
                 Files.delete(file);
             }
@@ -76,7 +76,7 @@ final class FrozenBlocksTest {
 
     @Test
     void aHalfWrittenPageIsReadFromTheLogAgain() throws IOException {
-        Path pages = folder.resolve("frozen/pages");
+        Path pages = directory.resolve("frozen/pages");
         try (RandomAccessFile file = new RandomAccessFile(pages.toFile(), "rw")) {
             file.seek(file.length() - 5_000);
             file.write(new byte[100]);
@@ -97,7 +97,7 @@ final class FrozenBlocksTest {
         try (BlockLog log = open()) {
             long offset = log.entry(damaged.id()).orElseThrow().place().offset();
             try (RandomAccessFile file =
-                    new RandomAccessFile(folder.resolve("blocks.log").toFile(), "rw")) {
+                    new RandomAccessFile(directory.resolve("blocks.log").toFile(), "rw")) {
                 file.seek(offset + 40);
                 file.write(~file.read());
             }
@@ -122,7 +122,7 @@ final class FrozenBlocksTest {
         Block damaged = chain.get(BLOCKS - 5);
         try (BlockLog log = open();
                 RandomAccessFile file =
-                        new RandomAccessFile(folder.resolve("blocks.log").toFile(), "rw")) {
+                        new RandomAccessFile(directory.resolve("blocks.log").toFile(), "rw")) {
             file.seek(log.entry(damaged.id()).orElseThrow().place().offset() + 40);
             int old = file.read();
             file.seek(file.getFilePointer() - 1);
@@ -188,16 +188,20 @@ final class FrozenBlocksTest {
     }
 
     private void deleteFrozen() throws IOException {
-        try (var found = Files.newDirectoryStream(folder.resolve("frozen"))) {
+        try (var found = Files.newDirectoryStream(directory.resolve("frozen"))) {
             for (Path file : found) {
                 Files.delete(file);
             }
         }
-        Files.delete(folder.resolve("frozen"));
+        Files.delete(directory.resolve("frozen"));
     }
 
     private BlockLog open() throws IOException {
         return BlockLog.open(
-                folder.resolve("blocks.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports, (file, frozen) -> {});
+                directory.resolve("blocks.log"),
+                TestBlocks.SPEC.id(),
+                ChannelFile::open,
+                reports,
+                (file, frozen) -> {});
     }
 }

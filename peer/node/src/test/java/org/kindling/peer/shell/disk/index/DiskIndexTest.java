@@ -50,7 +50,7 @@ final class DiskIndexTest {
     private static final Amount REWARD = TestBlocks.SPEC.blockReward();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
     private final List<Block> trunk = TestBlocks.chain(8, 3);
@@ -61,7 +61,11 @@ final class DiskIndexTest {
     @BeforeEach
     void writeTheTrunk() throws IOException {
         blocks = BlockLog.open(
-                folder.resolve("blocks.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports, (file, frozen) -> {});
+                directory.resolve("blocks.log"),
+                TestBlocks.SPEC.id(),
+                ChannelFile::open,
+                reports,
+                (file, frozen) -> {});
         blocks.append(trunk);
     }
 
@@ -375,7 +379,7 @@ final class DiskIndexTest {
         try (DiskIndex index = open()) {
             index.follow(tip, 100);
         }
-        SmallFile mark = new SmallFile(folder.resolve("index.clean"), reports);
+        SmallFile mark = new SmallFile(directory.resolve("index.clean"), reports);
         byte[] withVersion = mark.read().orElseThrow();
         mark.write(Arrays.copyOf(withVersion, withVersion.length - 1));
         assertMadeAgain(DiskReport.Kind.MADE_AGAIN);
@@ -404,7 +408,7 @@ final class DiskIndexTest {
     @Test
     void anIndexWithoutRoomForItsMarkIsClosedAndRebuilt() throws IOException {
         Path inTheWay =
-                Files.createDirectories(folder.resolve("index.clean.new").resolve("full"));
+                Files.createDirectories(directory.resolve("index.clean.new").resolve("full"));
         DiskIndex index = open();
         index.follow(tip, 100);
 
@@ -458,7 +462,7 @@ final class DiskIndexTest {
         try (DiskIndex index = open()) {
             index.follow(tip, 100);
         }
-        Files.delete(folder.resolve("index.clean"));
+        Files.delete(directory.resolve("index.clean"));
 
         assertMadeAgain(DiskReport.Kind.MADE_AGAIN);
         assertThat(reports.ordinary()).isEqualTo(reports.lines());
@@ -466,7 +470,7 @@ final class DiskIndexTest {
 
     @Test
     void deletedFilesAreRebuilt() throws IOException {
-        for (Path file : IndexTables.files(folder.resolve("index"))) {
+        for (Path file : IndexTables.files(directory.resolve("index"))) {
             try (DiskIndex index = open()) {
                 index.follow(tip, 100);
             }
@@ -479,7 +483,7 @@ final class DiskIndexTest {
     @Test
     void corruptedFilesAreDetectedAndRebuilt() throws IOException {
         Random chance = new Random(5);
-        for (Path file : IndexTables.files(folder.resolve("index"))) {
+        for (Path file : IndexTables.files(directory.resolve("index"))) {
             for (int round = 0; round < 4; round++) {
                 try (DiskIndex index = open()) {
                     index.follow(tip, 100);
@@ -580,7 +584,7 @@ final class DiskIndexTest {
                     .orElseThrow();
             assertThat(index.takeUnreadable()).isEmpty();
             Block block = trunk.get((int) oldest.position().height().value() - 1);
-            try (FileChannel log = FileChannel.open(folder.resolve("blocks.log"), StandardOpenOption.WRITE)) {
+            try (FileChannel log = FileChannel.open(directory.resolve("blocks.log"), StandardOpenOption.WRITE)) {
                 log.write(
                         ByteBuffer.allocate(64),
                         blocks.entry(block.id()).orElseThrow().place().offset() + 64);
@@ -606,7 +610,7 @@ final class DiskIndexTest {
 
     /** Puts a directory where a file of the index belongs, so that it can be neither opened nor deleted. */
     private Path failAtOnce() throws IOException {
-        Path file = IndexTables.files(folder.resolve("index")).get(0);
+        Path file = IndexTables.files(directory.resolve("index")).get(0);
         Files.deleteIfExists(file);
         return Files.createDirectories(file.resolve("full"));
     }
@@ -618,7 +622,7 @@ final class DiskIndexTest {
 
     private DiskIndex open() throws IOException {
         return new DiskIndex(
-                folder.resolve("index"),
+                directory.resolve("index"),
                 blocks,
                 TestBlocks.SPEC,
                 reports,
@@ -631,9 +635,9 @@ final class DiskIndexTest {
             index.follow(tip, 100);
         }
         CleanShutdownMark mark = new CleanShutdownMark(
-                folder.resolve("index.clean"), IndexTables.files(folder.resolve("index")), new RecordedReports());
+                directory.resolve("index.clean"), IndexTables.files(directory.resolve("index")), new RecordedReports());
         CleanShutdownMark.Reach reach = mark.take().orElseThrow();
-        try (IndexTables tables = IndexTables.open(folder.resolve("index"))) {
+        try (IndexTables tables = IndexTables.open(directory.resolve("index"))) {
             change.accept(tables);
         }
         mark.set(reach);

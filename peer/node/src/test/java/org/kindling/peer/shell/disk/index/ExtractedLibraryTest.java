@@ -11,20 +11,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ExtractedLibraryTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void onlyOldLibrariesAreDeleted() throws Exception {
-        Files.createFile(folder.resolve("liblz4-java123.so"));
-        Path crypto = Files.createDirectory(folder.resolve("amazonCorrettoCryptoProviderNativeLibraries.0a1b"));
+        Files.createFile(directory.resolve("liblz4-java123.so"));
+        Path crypto = Files.createDirectory(directory.resolve("amazonCorrettoCryptoProviderNativeLibraries.0a1b"));
         Files.createFile(crypto.resolve("libcrypto.so"));
-        Path other = Files.createFile(folder.resolve("liblz4-java-9f.so"));
+        Path other = Files.createFile(directory.resolve("liblz4-java-9f.so"));
 
-        ExtractedLibrary.deleteAbandoned(folder, Instant.EPOCH);
+        ExtractedLibrary.deleteAbandoned(directory, Instant.EPOCH);
         assertThat(crypto.resolve("libcrypto.so")).as("a new library").exists();
 
-        ExtractedLibrary.deleteAbandoned(folder, Instant.now().plusSeconds(60));
-        try (Stream<Path> left = Files.list(folder)) {
+        ExtractedLibrary.deleteAbandoned(directory, Instant.now().plusSeconds(60));
+        try (Stream<Path> left = Files.list(directory)) {
             assertThat(left).containsExactly(other);
         }
     }

@@ -17,7 +17,7 @@ final class SmallFileTest {
     private static final byte[] AFTER = {4, 5, 6, 7};
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
 
@@ -83,6 +83,6 @@ final class SmallFileTest {
     }
 
     private SmallFile file() {
-        return new SmallFile(folder.resolve("small"), reports);
+        return new SmallFile(directory.resolve("small"), reports);
     }
 }

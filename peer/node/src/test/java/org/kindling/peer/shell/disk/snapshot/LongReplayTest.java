@@ -19,7 +19,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.shell.disk.LongChain;
-import org.kindling.peer.shell.disk.store.PeerFolder;
+import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -29,13 +29,13 @@ final class LongReplayTest {
     private static final int BLOCKS = 12_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private BlockHeader tip;
 
     @BeforeEach
     void write() throws IOException {
-        tip = LongChain.write(folder, BLOCKS);
+        tip = LongChain.write(directory, BLOCKS);
         for (Path snapshot : snapshots()) {
             Files.delete(snapshot);
         }
@@ -52,7 +52,7 @@ final class LongReplayTest {
 
     @Test
     void aDamagedBlockEndsTheUsableChain() throws IOException {
-        Path log = folder.resolve("blocks.log");
+        Path log = directory.resolve("blocks.log");
         try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer one = ByteBuffer.allocate(1);
             long middle = file.size() / 2;
@@ -65,7 +65,7 @@ final class LongReplayTest {
     }
 
     private PeerView.Head open() throws IOException {
-        try (PeerFolder home = PeerFolder.open(folder, report -> {})) {
+        try (DataDirectory home = DataDirectory.open(directory, report -> {})) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
                 RecoveredState recovered = store.recoveredState();
@@ -77,7 +77,7 @@ final class LongReplayTest {
 
     private List<Path> snapshots() throws IOException {
         List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("snapshots"))) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.resolve("snapshots"))) {
             files.forEach(found::add);
         }
         return found;

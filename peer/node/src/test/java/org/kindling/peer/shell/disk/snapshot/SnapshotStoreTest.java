@@ -31,7 +31,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 
 final class SnapshotStoreTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
     private final List<BlockHeader> headers = new ArrayList<>();
@@ -164,7 +164,7 @@ final class SnapshotStoreTest {
 
     @Test
     void aHalfWrittenSnapshotIsDeletedAtOpening() throws IOException {
-        Files.write(folder.resolve("000000000007-0123456789abcdef.snap.new"), new byte[100]);
+        Files.write(directory.resolve("000000000007-0123456789abcdef.snap.new"), new byte[100]);
 
         snapshotStore(Runnable::run);
 
@@ -172,11 +172,11 @@ final class SnapshotStoreTest {
     }
 
     private SnapshotStore snapshotStore(Executor background) throws IOException {
-        return new SnapshotStore(folder, TestBlocks.SPEC.id(), background, reports);
+        return new SnapshotStore(directory, TestBlocks.SPEC.id(), background, reports);
     }
 
     private List<Path> files() throws IOException {
-        try (var found = Files.list(folder)) {
+        try (var found = Files.list(directory)) {
             return found.sorted().toList();
         }
     }

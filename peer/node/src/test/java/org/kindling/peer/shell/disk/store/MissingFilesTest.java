@@ -19,7 +19,7 @@ import org.kindling.peer.shell.disk.TestBlocks;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.NetworkSpec;
 
-/** A folder that a peer has used, from which a file was then deleted. */
+/** A directory that a peer has used, from which a file was then deleted. */
 final class MissingFilesTest {
     private final SecureRandom chance = new SecureRandom();
     private final RecordedReports reports = new RecordedReports();
@@ -31,11 +31,11 @@ final class MissingFilesTest {
     private String token;
 
     @BeforeEach
-    void useFolder() throws IOException {
-        try (PeerFolder folder = open()) {
-            key = folder.nodeKey(chance).publicKey();
-            token = folder.apiToken(chance);
-            try (Store store = store(folder, TestBlocks.SPEC)) {
+    void useDirectory() throws IOException {
+        try (DataDirectory directory = open()) {
+            key = directory.nodeKey(chance).publicKey();
+            token = directory.apiToken(chance);
+            try (Store store = store(directory, TestBlocks.SPEC)) {
                 store.persist(List.of(
                         new StoredEntry.CheckedBlock(TestBlocks.chain(1, 0).get(0)),
                         new StoredEntry.RecordSequence(1)));
@@ -48,7 +48,7 @@ final class MissingFilesTest {
     void aMissingBlockLogIsReportedAndCreatedAgain() throws IOException {
         Files.delete(path.resolve("blocks.log"));
 
-        useFolderAgain();
+        useDirectoryAgain();
 
         assertThat(reports.lines())
                 .contains("missing file=blocks.log is missing although network.spec, network.spec.old, own.log exist;"
@@ -60,7 +60,7 @@ final class MissingFilesTest {
     void aMissingOwnLogIsReportedAndCreatedAgain() throws IOException {
         Files.delete(path.resolve("own.log"));
 
-        useFolderAgain();
+        useDirectoryAgain();
 
         assertThat(reports.lines()).singleElement().asString().startsWith("missing file=own.log ");
     }
@@ -72,7 +72,7 @@ final class MissingFilesTest {
         }
         Files.write(path.resolve("snapshots").resolve("000000001000-0011223344556677.snap"), new byte[1]);
 
-        useFolderAgain();
+        useDirectoryAgain();
 
         assertThat(reports.lines())
                 .anyMatch(line -> line.startsWith("missing file=blocks.log is missing although snapshots exists"));
@@ -82,7 +82,7 @@ final class MissingFilesTest {
     void aMissingTokenIsReportedAndReplaced() throws IOException {
         Files.delete(path.resolve("api.token"));
 
-        useFolderAgain();
+        useDirectoryAgain();
 
         assertThat(reports.lines()).singleElement().asString().startsWith("missing file=api.token ");
         assertThat(token)
@@ -94,7 +94,7 @@ final class MissingFilesTest {
     void aTokenThatIsNotAsciiIsReportedAndReplaced() throws IOException {
         Files.write(path.resolve("api.token"), new byte[] {(byte) 0xC3, 0x28, (byte) 0xFF, 0});
 
-        useFolderAgain();
+        useDirectoryAgain();
 
         assertThat(reports.kinds()).containsExactly(DiskReport.Kind.IGNORED);
         assertThat(Files.readString(path.resolve("api.token"))).matches("[0-9a-f]{64}\n");
@@ -104,7 +104,7 @@ final class MissingFilesTest {
     void aLockFileThatIsNotAsciiDoesNotPreventLocking() throws IOException {
         Files.write(path.resolve("lock"), new byte[] {(byte) 0xC3, 0x28});
 
-        useFolderAgain();
+        useDirectoryAgain();
 
         assertThat(reports.lines()).isEmpty();
     }
@@ -113,8 +113,8 @@ final class MissingFilesTest {
     void aMissingKeyIsNotReplacedWhileOtherFilesOfAPeerExist() throws IOException {
         Files.delete(path.resolve("node.key"));
 
-        try (PeerFolder folder = open()) {
-            assertThatThrownBy(() -> folder.nodeKey(chance))
+        try (DataDirectory directory = open()) {
+            assertThatThrownBy(() -> directory.nodeKey(chance))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("node.key is missing although network.spec, network.spec.old, blocks.log")
                     .hasMessageContaining("restore it from a backup, or remove these files too");
@@ -128,22 +128,22 @@ final class MissingFilesTest {
             Files.delete(path.resolve(name));
         }
 
-        try (PeerFolder folder = open()) {
-            assertThat(folder.nodeKey(chance).publicKey()).isNotEqualTo(key);
+        try (DataDirectory directory = open()) {
+            assertThat(directory.nodeKey(chance).publicKey()).isNotEqualTo(key);
         }
     }
 
     @Test
     void aDamagedNetworkSpecIsRestoredFromItsCopy() throws IOException {
         Files.writeString(path.resolve("network.spec"), "rot");
-        try (PeerFolder folder = open()) {
-            assertThat(folder.networkSpec()).contains(TestBlocks.SPEC);
-            store(folder, TestBlocks.SPEC).close();
+        try (DataDirectory directory = open()) {
+            assertThat(directory.networkSpec()).contains(TestBlocks.SPEC);
+            store(directory, TestBlocks.SPEC).close();
         }
         Files.delete(path.resolve("network.spec.old"));
 
-        try (PeerFolder folder = open()) {
-            assertThat(folder.networkSpec()).contains(TestBlocks.SPEC);
+        try (DataDirectory directory = open()) {
+            assertThat(directory.networkSpec()).contains(TestBlocks.SPEC);
         }
         assertThat(reports.kinds()).containsOnly(DiskReport.Kind.IGNORED);
     }
@@ -153,9 +153,9 @@ final class MissingFilesTest {
         Files.writeString(path.resolve("network.spec"), "rot", StandardCharsets.US_ASCII);
         Files.writeString(path.resolve("network.spec.old"), "rot", StandardCharsets.US_ASCII);
 
-        try (PeerFolder folder = open()) {
-            assertThat(folder.networkSpec()).isEmpty();
-            assertThat(folder.whyNoNetwork())
+        try (DataDirectory directory = open()) {
+            assertThat(directory.networkSpec()).isEmpty();
+            assertThat(directory.whyNoNetwork())
                     .startsWith(path.resolve("network.spec") + " is damaged")
                     .contains("name the network again");
         }
@@ -175,27 +175,27 @@ final class MissingFilesTest {
                 TestBlocks.SPEC.feePerKibMin(),
                 List.of());
 
-        try (PeerFolder folder = open()) {
-            assertThatThrownBy(() -> store(folder, other)).hasMessageContaining("belongs to network");
+        try (DataDirectory directory = open()) {
+            assertThatThrownBy(() -> store(directory, other)).hasMessageContaining("belongs to network");
 
-            store(folder, TestBlocks.SPEC).close();
-            assertThat(folder.networkSpec()).contains(TestBlocks.SPEC);
+            store(directory, TestBlocks.SPEC).close();
+            assertThat(directory.networkSpec()).contains(TestBlocks.SPEC);
         }
     }
 
-    private void useFolderAgain() throws IOException {
-        try (PeerFolder folder = open()) {
-            assertThat(folder.nodeKey(chance).publicKey()).isEqualTo(key);
-            folder.apiToken(chance);
-            store(folder, TestBlocks.SPEC).close();
+    private void useDirectoryAgain() throws IOException {
+        try (DataDirectory directory = open()) {
+            assertThat(directory.nodeKey(chance).publicKey()).isEqualTo(key);
+            directory.apiToken(chance);
+            store(directory, TestBlocks.SPEC).close();
         }
     }
 
-    private PeerFolder open() throws IOException {
-        return PeerFolder.open(path, reports);
+    private DataDirectory open() throws IOException {
+        return DataDirectory.open(path, reports);
     }
 
-    private static Store store(PeerFolder folder, NetworkSpec spec) throws IOException {
-        return folder.store(spec, Runnable::run);
+    private static Store store(DataDirectory directory, NetworkSpec spec) throws IOException {
+        return directory.store(spec, Runnable::run);
     }
 }

@@ -48,11 +48,11 @@ final class NewerFormatTest {
     private Path path;
 
     @BeforeEach
-    void useFolder() throws IOException {
-        try (PeerFolder folder = PeerFolder.open(path, reports)) {
-            folder.nodeKey(new SecureRandom());
-            folder.apiToken(new SecureRandom());
-            try (Store store = folder.store(TestBlocks.SPEC, Runnable::run)) {
+    void useDirectory() throws IOException {
+        try (DataDirectory directory = DataDirectory.open(path, reports)) {
+            directory.nodeKey(new SecureRandom());
+            directory.apiToken(new SecureRandom());
+            try (Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
                 chain.forEach(block -> persist(store, new StoredEntry.CheckedBlock(block)));
                 persist(store, new StoredEntry.OwnTransaction(TestBlocks.transaction(1)));
                 persist(store, new StoredEntry.AddressBook(book()));
@@ -137,8 +137,8 @@ final class NewerFormatTest {
         write("blocks.log", LogHeader.BLOCKS, new byte[] {9, 1, 2, 3});
         byte[] before = Files.readAllBytes(path.resolve("blocks.log"));
 
-        try (PeerFolder folder = PeerFolder.open(path, reports)) {
-            assertThatThrownBy(() -> folder.store(TestBlocks.SPEC, Runnable::run))
+        try (DataDirectory directory = DataDirectory.open(path, reports)) {
+            assertThatThrownBy(() -> directory.store(TestBlocks.SPEC, Runnable::run))
                     .isInstanceOf(NewerFormat.class)
                     .hasMessageContaining("blocks.log is intact");
         }
@@ -165,8 +165,8 @@ final class NewerFormatTest {
                         .put(salt)
                         .array());
 
-        try (PeerFolder folder = PeerFolder.open(path, reports);
-                Store store = folder.store(TestBlocks.SPEC, Runnable::run)) {
+        try (DataDirectory directory = DataDirectory.open(path, reports);
+                Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
             assertThat(store.recoveredState().headers())
                     .isEqualTo(chain.stream().map(Block::header).toList());
             assertThat(store.archive().block(chain.get(2).id())).contains(chain.get(2));
@@ -181,7 +181,7 @@ final class NewerFormatTest {
     private void assertRefused(String name, String reason) throws IOException {
         Map<Path, Bytes> before = contents();
 
-        assertThatThrownBy(() -> PeerFolder.open(path, reports))
+        assertThatThrownBy(() -> DataDirectory.open(path, reports))
                 .isInstanceOf(NewerFormat.class)
                 .hasMessageStartingWith(path.resolve(name) + " " + reason)
                 .hasMessageEndingWith("nothing was changed, start the version that wrote the file");

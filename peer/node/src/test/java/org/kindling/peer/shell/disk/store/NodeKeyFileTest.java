@@ -46,7 +46,7 @@ final class NodeKeyFileTest {
         EncryptedSeed encrypted = file.encrypted().orElseThrow();
         assertThat(encrypted.open(PASSPHRASE).map(KeyPair::seed)).contains(key.seed());
         assertThat(encrypted.open("battery staple".toCharArray())).isEmpty();
-        assertThat(PeerFolder.nodeId(data)).contains(NodeId.of(key.publicKey()));
+        assertThat(DataDirectory.nodeId(data)).contains(NodeId.of(key.publicKey()));
         assertThat(opened(Optional.of(key)).seed()).isEqualTo(key.seed());
         assertThat(Files.getPosixFilePermissions(file.path())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
@@ -106,8 +106,8 @@ final class NodeKeyFileTest {
     }
 
     private KeyPair opened(Optional<KeyPair> unlocked) throws IOException {
-        try (PeerFolder folder = PeerFolder.open(data, report -> {})) {
-            return folder.nodeKey(random, unlocked);
+        try (DataDirectory directory = DataDirectory.open(data, report -> {})) {
+            return directory.nodeKey(random, unlocked);
         }
     }
 }

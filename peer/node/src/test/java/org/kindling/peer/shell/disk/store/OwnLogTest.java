@@ -25,7 +25,7 @@ final class OwnLogTest {
     private static final Transaction THIRD = TestBlocks.transaction(3);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
 
@@ -66,12 +66,12 @@ final class OwnLogTest {
     void forgottenTransactionsAreGoneAndTheRestStays() throws IOException {
         try (OwnLog log = open()) {
             log.append(List.of(FIRST, SECOND), 9, LastSigned.NOTHING, List.of());
-            long before = Files.size(folder.resolve("own.log"));
+            long before = Files.size(directory.resolve("own.log"));
 
             log.forget(Set.of(FIRST.id()));
 
             assertThat(log.transactions()).containsExactly(SECOND);
-            assertThat(Files.size(folder.resolve("own.log"))).isLessThan(before);
+            assertThat(Files.size(directory.resolve("own.log"))).isLessThan(before);
             log.append(List.of(THIRD), 0, LastSigned.NOTHING, List.of());
         }
         try (OwnLog again = open()) {
@@ -87,9 +87,9 @@ final class OwnLogTest {
             log.append(List.of(SECOND), 5, LastSigned.NOTHING, List.of());
             log.append(List.of(THIRD), 0, LastSigned.NOTHING, List.of());
         }
-        byte[] bytes = Files.readAllBytes(folder.resolve("own.log"));
+        byte[] bytes = Files.readAllBytes(directory.resolve("own.log"));
         bytes[LogHeader.BYTES + LogFrame.HEADER_BYTES + 10] ^= 1;
-        Files.write(folder.resolve("own.log"), bytes);
+        Files.write(directory.resolve("own.log"), bytes);
 
         try (OwnLog again = open()) {
             assertThat(again.transactions()).containsExactly(SECOND, THIRD);
@@ -99,6 +99,6 @@ final class OwnLogTest {
     }
 
     private OwnLog open() throws IOException {
-        return OwnLog.open(folder.resolve("own.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports);
+        return OwnLog.open(directory.resolve("own.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports);
     }
 }

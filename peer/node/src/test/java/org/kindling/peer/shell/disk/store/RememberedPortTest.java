@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class RememberedPortTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aConfiguredPortIsUsedAgainWhenNoneIsConfigured() {
@@ -19,7 +19,7 @@ final class RememberedPortTest {
     }
 
     private int listen(int wanted) {
-        return RememberedPort.in(folder.resolve("port"))
+        return RememberedPort.in(directory.resolve("port"))
                 .<Integer>listen(wanted, Future::succeededFuture, Integer::intValue)
                 .result();
     }

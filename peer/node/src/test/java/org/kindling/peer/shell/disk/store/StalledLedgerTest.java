@@ -67,7 +67,7 @@ final class StalledLedgerTest {
     private static List<Block> oursWithReturn;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final RecordedReports reports = new RecordedReports();
     private final List<Path> crashes = new ArrayList<>();
@@ -221,7 +221,7 @@ final class StalledLedgerTest {
     /** As a release leaves it that freezes only justified blocks. */
     @Test
     void aStalledLedgerWithoutPagesIsFrozenAfterTheStart() throws IOException {
-        Files.move(data().resolve("frozen"), folder.resolve("elsewhere"));
+        Files.move(data().resolve("frozen"), directory.resolve("elsewhere"));
 
         try (Ledger peer = new Ledger(data())) {
             peer.freeze();
@@ -263,12 +263,12 @@ final class StalledLedgerTest {
     }
 
     private Path data() {
-        return folder.resolve("peer");
+        return directory.resolve("peer");
     }
 
     /** Keeps the files as SIGKILL leaves them now. */
     private void crash() throws IOException {
-        Path copy = folder.resolve("crash-" + crashes.size());
+        Path copy = directory.resolve("crash-" + crashes.size());
         try (Stream<Path> files = Files.walk(data())) {
             for (Path file : files.filter(any -> !any.startsWith(data().resolve("index")))
                     .toList()) {
@@ -344,7 +344,7 @@ final class StalledLedgerTest {
         private Checkpoint justified;
 
         Ledger(Path data) throws IOException {
-            PrivateFiles.createFolder(data);
+            PrivateFiles.createDirectory(data);
             store = Store.open(data, SPEC, new Store.World(StalledLedgerTest.this::open, Runnable::run, reports));
             chain = new Chain(SPEC, ChainFixture.limits(), store.archive(), store.recoveredState());
             lastFinal = chain.votesInBlocks().finalised();

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.Draft;
-import org.kindling.files.FolderLock;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.shell.disk.RecordedReports;
@@ -38,14 +38,14 @@ final class WindowsFilesTest {
         try (FileSystem disk = windows(attributes)) {
             Path data = disk.getPath("D:\\club\\my peer");
             KeyPair key;
-            try (PeerFolder folder = PeerFolder.open(data, reports)) {
-                key = folder.nodeKey(new SecureRandom());
-                folder.apiToken(new SecureRandom());
+            try (DataDirectory directory = DataDirectory.open(data, reports)) {
+                key = directory.nodeKey(new SecureRandom());
+                directory.apiToken(new SecureRandom());
 
-                assertThatThrownBy(() -> PeerFolder.open(data, reports)).isInstanceOf(FolderLock.InUse.class);
+                assertThatThrownBy(() -> DataDirectory.open(data, reports)).isInstanceOf(DirectoryLock.InUse.class);
             }
 
-            try (PeerFolder again = PeerFolder.open(data, reports)) {
+            try (DataDirectory again = DataDirectory.open(data, reports)) {
                 assertThat(again.nodeKey(new SecureRandom()).publicKey()).isEqualTo(key.publicKey());
             }
             assertThat(reports.lines()).isEmpty();
@@ -55,9 +55,9 @@ final class WindowsFilesTest {
     @Test
     void onlyTheOwnerIsInTheAclOfADataDirectoryAndItsFiles() throws IOException {
         try (FileSystem disk = windows("acl");
-                PeerFolder folder = PeerFolder.open(disk.getPath("D:\\peer"), reports)) {
-            folder.nodeKey(new SecureRandom());
-            folder.apiToken(new SecureRandom());
+                DataDirectory directory = DataDirectory.open(disk.getPath("D:\\peer"), reports)) {
+            directory.nodeKey(new SecureRandom());
+            directory.apiToken(new SecureRandom());
 
             try (Stream<Path> files = Files.walk(disk.getPath("D:\\peer"))) {
                 assertThat(files).hasSizeGreaterThan(3).allSatisfy(WindowsFilesTest::assertOwnerOnly);

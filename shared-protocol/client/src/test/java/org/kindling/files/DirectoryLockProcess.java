@@ -7,20 +7,20 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Locks a folder, and prints each step; waits for a line of input before the next. */
-final class FolderLockProcess {
-    private FolderLockProcess() {}
+/** Locks a directory, and prints each step; waits for a line of input before the next. */
+final class DirectoryLockProcess {
+    private DirectoryLockProcess() {}
 
     public static void main(String[] arguments) throws IOException {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         BufferedReader leave = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        try (FolderLock held = FolderLock.take(Path.of(arguments[0]), "test", () -> {
+        try (DirectoryLock held = DirectoryLock.take(Path.of(arguments[0]), "test", () -> {
             out.println("tidies");
             leave.readLine();
         })) {
             out.println("holds");
             leave.readLine();
-        } catch (FolderLock.InUse e) {
+        } catch (DirectoryLock.InUse e) {
             out.println(e.getMessage());
         }
     }

@@ -15,30 +15,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A data directory, locked and opened by this process: node key, network and ledger. Blocks on the disk. */
-public record OpenFolder(
-        PeerFolder folder, KeyPair key, String apiToken, NetworkSpec spec, Store store, RecentDiskReports reports) {
+public record OpenDirectory(
+        DataDirectory directory,
+        KeyPair key,
+        String apiToken,
+        NetworkSpec spec,
+        Store store,
+        RecentDiskReports reports) {
     private static final Logger LOG = LoggerFactory.getLogger("org.kindling.peer.disk");
 
     /** A locked data directory whose network may not be known yet. */
-    public record Locked(PeerFolder folder, KeyPair key, String apiToken, RecentDiskReports reports) {
+    public record Locked(DataDirectory directory, KeyPair key, String apiToken, RecentDiskReports reports) {
         public Optional<NetworkSpec> network() {
-            return folder.networkSpec();
+            return directory.networkSpec();
         }
 
-        public OpenFolder open(NetworkSpec spec, Executor background) throws IOException {
-            return new OpenFolder(folder, key, apiToken, spec, folder.store(spec, background), reports);
+        public OpenDirectory open(NetworkSpec spec, Executor background) throws IOException {
+            return new OpenDirectory(directory, key, apiToken, spec, directory.store(spec, background), reports);
         }
     }
 
     /** @param nodeKey the key in an encrypted {@code node.key} */
     public static Locked open(Path path, Optional<KeyPair> nodeKey) throws IOException {
-        RecentDiskReports reports = new RecentDiskReports(OpenFolder::log, InstantSource.system());
-        PeerFolder folder = PeerFolder.open(path, reports);
+        RecentDiskReports reports = new RecentDiskReports(OpenDirectory::log, InstantSource.system());
+        DataDirectory directory = DataDirectory.open(path, reports);
         try {
             SecureRandom random = new SecureRandom();
-            return new Locked(folder, folder.nodeKey(random, nodeKey), folder.apiToken(random), reports);
+            return new Locked(directory, directory.nodeKey(random, nodeKey), directory.apiToken(random), reports);
         } catch (IOException | RuntimeException e) {
-            folder.close();
+            directory.close();
             throw e;
         }
     }
@@ -48,7 +53,7 @@ public record OpenFolder(
         try {
             store.close();
         } finally {
-            folder.close();
+            directory.close();
         }
     }
 

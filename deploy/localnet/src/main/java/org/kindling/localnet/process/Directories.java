@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.kindling.files.FileFailure;
-import org.kindling.files.ScratchFolder;
+import org.kindling.files.ScratchDirectory;
 
 /** Directories in the system's temporary directory, readable by their owner only. */
-public final class Folders {
-    private Folders() {}
+public final class Directories {
+    private Directories() {}
 
-    /** Creates a {@link ScratchFolder}, which is deleted when the process ends, if not before. */
+    /** Creates a {@link ScratchDirectory}, which is deleted when the process ends, if not before. */
     public static Path temporary(String name) {
         try {
-            return ScratchFolder.in(Path.of(System.getProperty("java.io.tmpdir", "")), name)
+            return ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir", "")), name)
                     .path();
         } catch (IOException e) {
             throw unusable(e);
@@ -38,7 +38,7 @@ public final class Folders {
     }
 
     /** Deletes a directory that {@link #temporary} has created, with its content; never any other. */
-    public static void delete(Path folder) {
-        ScratchFolder.closeAt(folder);
+    public static void delete(Path directory) {
+        ScratchDirectory.closeAt(directory);
     }
 }

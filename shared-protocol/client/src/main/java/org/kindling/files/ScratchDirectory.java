@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * ACL of its parent. It is locked while its process runs; the next one that is created beside it deletes those of
  * killed processes. Thread-safe.
  */
-public final class ScratchFolder implements AutoCloseable {
+public final class ScratchDirectory implements AutoCloseable {
     private static final String PREFIX = "kindling-";
 
     /** Distinguishes these directories from others, such as that of a peer. Created once the directory is locked. */
@@ -29,37 +29,37 @@ public final class ScratchFolder implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
     /** Those of this process, by name. */
-    private static final Map<String, ScratchFolder> OPEN = new ConcurrentHashMap<>();
+    private static final Map<String, ScratchDirectory> OPEN = new ConcurrentHashMap<>();
 
     private final Path path;
-    private @Nullable FolderLock lock;
+    private @Nullable DirectoryLock lock;
     private boolean isClosed;
 
-    private ScratchFolder(Path path) {
+    private ScratchDirectory(Path path) {
         this.path = path;
     }
 
     /** A directory {@code kindling-PURPOSE-NUMBER} in an existing one. */
-    public static ScratchFolder in(Path parent, String purpose) throws IOException {
+    public static ScratchDirectory in(Path parent, String purpose) throws IOException {
         return create(parent, PREFIX + purpose + "-");
     }
 
     /** As {@link #in}, with a name that listings and wildcards leave out. */
-    static ScratchFolder hiddenIn(Path parent, String purpose) throws IOException {
+    static ScratchDirectory hiddenIn(Path parent, String purpose) throws IOException {
         return create(parent, "." + PREFIX + purpose + "-");
     }
 
-    private static ScratchFolder create(Path parent, String prefix) throws IOException {
-        ScratchFolder folder = new ScratchFolder(Files.createTempDirectory(parent, prefix));
-        OPEN.put(name(folder.path), folder);
-        folder.mark();
-        deleteAbandoned(parent, folder.path);
-        return folder;
+    private static ScratchDirectory create(Path parent, String prefix) throws IOException {
+        ScratchDirectory directory = new ScratchDirectory(Files.createTempDirectory(parent, prefix));
+        OPEN.put(name(directory.path), directory);
+        directory.mark();
+        deleteAbandoned(parent, directory.path);
+        return directory;
     }
 
     private synchronized void mark() {
         try {
-            lock = FolderLock.take(path, "command", () -> {});
+            lock = DirectoryLock.take(path, "command", () -> {});
             Files.createFile(path.resolve(MARK));
         } catch (IOException e) {
             // Some file systems have no locks. Without the mark, only this process deletes the directory.
@@ -69,9 +69,9 @@ public final class ScratchFolder implements AutoCloseable {
     private static void deleteAbandoned(Path parent, Path own) {
         try (DirectoryStream<Path> beside = Files.newDirectoryStream(parent, "{.,}" + PREFIX + "*")) {
             UserPrincipal user = Files.getOwner(own);
-            for (Path folder : beside) {
-                if (!OPEN.containsKey(name(folder)) && isAbandoned(folder, user)) {
-                    delete(folder);
+            for (Path directory : beside) {
+                if (!OPEN.containsKey(name(directory)) && isAbandoned(directory, user)) {
+                    delete(directory);
                 }
             }
         } catch (IOException | DirectoryIteratorException e) {
@@ -79,19 +79,19 @@ public final class ScratchFolder implements AutoCloseable {
         }
     }
 
-    private static boolean isAbandoned(Path folder, UserPrincipal user) {
+    private static boolean isAbandoned(Path directory, UserPrincipal user) {
         try {
-            return Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
-                    && Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(user)
-                    && Files.isRegularFile(folder.resolve(MARK), LinkOption.NOFOLLOW_LINKS)
-                    && !FolderLock.isHeldElsewhere(folder);
+            return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(user)
+                    && Files.isRegularFile(directory.resolve(MARK), LinkOption.NOFOLLOW_LINKS)
+                    && !DirectoryLock.isHeldElsewhere(directory);
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static String name(Path folder) {
-        return String.valueOf(folder.getFileName());
+    private static String name(Path directory) {
+        return String.valueOf(directory.getFileName());
     }
 
     public Path path() {
@@ -108,15 +108,15 @@ public final class ScratchFolder implements AutoCloseable {
 
     /** Closes the directory of this process that has this path; leaves any other alone. */
     public static void closeAt(Path path) {
-        ScratchFolder folder = OPEN.get(name(path));
-        if (folder != null) {
-            folder.close();
+        ScratchDirectory directory = OPEN.get(name(path));
+        if (directory != null) {
+            directory.close();
         }
     }
 
     /** Closes all directories of this process; called when it ends. */
     public static void closeAll() {
-        OPEN.values().forEach(ScratchFolder::close);
+        OPEN.values().forEach(ScratchDirectory::close);
     }
 
     /** Deletes the directory with its content. */
@@ -142,10 +142,10 @@ public final class ScratchFolder implements AutoCloseable {
     }
 
     /** Rationale for several attempts: a part of this process that has not ended yet may still create files. */
-    private static void delete(Path folder) {
-        for (int attempt = 0; attempt < ATTEMPTS && Files.exists(folder, LinkOption.NOFOLLOW_LINKS); attempt++) {
+    private static void delete(Path directory) {
+        for (int attempt = 0; attempt < ATTEMPTS && Files.exists(directory, LinkOption.NOFOLLOW_LINKS); attempt++) {
             try {
-                Files.walkFileTree(folder, new Deleting());
+                Files.walkFileTree(directory, new Deleting());
             } catch (IOException e) {
                 // A new file appeared; the next attempt deletes it.
             }
@@ -166,8 +166,8 @@ public final class ScratchFolder implements AutoCloseable {
         }
 
         @Override
-        public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException reason) throws IOException {
-            Files.deleteIfExists(folder);
+        public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException reason) throws IOException {
+            Files.deleteIfExists(directory);
             return FileVisitResult.CONTINUE;
         }
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.kindling.files.ChecksummedFile;
-import org.kindling.files.FolderLock;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.files.SpecFile;
 import org.kindling.peer.shell.disk.DiskReport;
@@ -19,9 +19,9 @@ import org.kindling.peer.shell.disk.DiskReport;
  * <p>Rationale: a directory from which a file was deleted looks like the first start of a peer unless the other files
  * are checked.
  *
- * @param folder data directory, before this start changes it
+ * @param directory data directory, before this start changes it
  */
-record FolderInventory(Path folder) {
+record DirectoryInventory(Path directory) {
     static final String KEY = NodeKeyFile.NAME;
     static final String SPEC = SpecFile.NAME;
     static final String BLOCKS = "blocks.log";
@@ -42,14 +42,14 @@ record FolderInventory(Path folder) {
         if (has(KEY) || !tracesOfPeer().isEmpty()) {
             return;
         }
-        FolderLock.requireNoOtherFile(folder);
-        if (has(FolderLock.NAME) || has(OWN)) {
+        DirectoryLock.requireNoOtherFile(directory);
+        if (has(DirectoryLock.NAME) || has(OWN)) {
             return;
         }
         for (String name : List.of(SNAPSHOTS, "frozen", "index")) {
             if (has(name)) {
                 throw new IOException(
-                        folder.resolve(name)
+                        directory.resolve(name)
                                 + " was not created by a peer, which needs this name; move it away, or choose another data directory");
             }
         }
@@ -84,18 +84,18 @@ record FolderInventory(Path folder) {
     DiskReport missing(String name, List<String> existing, String remedy) {
         String why = "is missing although " + String.join(", ", existing)
                 + (existing.size() == 1 ? " exists; " : " exist; ");
-        return new DiskReport(DiskReport.Kind.MISSING, folder.resolve(name), why + remedy);
+        return new DiskReport(DiskReport.Kind.MISSING, directory.resolve(name), why + remedy);
     }
 
     private boolean has(String name) {
-        return Files.exists(folder.resolve(name));
+        return Files.exists(directory.resolve(name));
     }
 
     private boolean hasSnapshots() throws IOException {
         if (!has(SNAPSHOTS)) {
             return false;
         }
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder.resolve(SNAPSHOTS), "*.snap")) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory.resolve(SNAPSHOTS), "*.snap")) {
             return found.iterator().hasNext();
         }
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Temporary directories of commands. */
-final class FoldersTest {
+final class DirectoriesTest {
     @Test
     void theDirectoryOfAKilledCommandIsDeletedAndNoOther() throws Exception {
         Path killed = Files.createTempDirectory("kindling-killed-");
@@ -17,17 +17,17 @@ final class FoldersTest {
         Path peer = Files.createTempDirectory("kindling-peer-");
         Files.writeString(peer.resolve("lock"), "1");
 
-        Path first = Folders.temporary("first");
-        Path second = Folders.temporary("second");
+        Path first = Directories.temporary("first");
+        Path second = Directories.temporary("second");
 
         assertThat(killed).doesNotExist();
         assertThat(peer).as("the data directory of a peer").exists();
         assertThat(first).as("a directory in use").exists();
-        Folders.delete(peer);
+        Directories.delete(peer);
         Files.delete(peer.resolve("lock"));
         Files.delete(peer);
         for (Path left : new Path[] {first, second}) {
-            Folders.delete(left);
+            Directories.delete(left);
             assertThat(left).doesNotExist();
         }
     }

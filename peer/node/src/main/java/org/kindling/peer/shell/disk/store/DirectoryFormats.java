@@ -22,23 +22,23 @@ import org.kindling.protocol.ledger.LedgerReader;
  * <p>Rationale: otherwise they would be taken for damaged, and replaced. Files that can be built again from the block
  * log are not checked.
  */
-final class FolderFormats {
-    private FolderFormats() {}
+final class DirectoryFormats {
+    private DirectoryFormats() {}
 
     /** @throws NewerFormat if there is such a file */
-    static void requireKnown(Path folder) throws IOException {
-        new NodeKeyFile(folder.resolve(FolderInventory.KEY)).requireKnown();
-        for (String name : List.of(FolderInventory.SPEC, FolderInventory.ADDRESSES, FolderInventory.DROPPED)) {
-            ChecksummedFile.requireKnown(folder.resolve(name));
-            ChecksummedFile.requireKnown(folder.resolve(name + ChecksummedFile.OLD));
+    static void requireKnown(Path directory) throws IOException {
+        new NodeKeyFile(directory.resolve(DirectoryInventory.KEY)).requireKnown();
+        for (String name : List.of(DirectoryInventory.SPEC, DirectoryInventory.ADDRESSES, DirectoryInventory.DROPPED)) {
+            ChecksummedFile.requireKnown(directory.resolve(name));
+            ChecksummedFile.requireKnown(directory.resolve(name + ChecksummedFile.OLD));
         }
-        requireKnownSpec(folder.resolve(FolderInventory.SPEC));
-        Optional<byte[]> addresses = ChecksummedFile.content(folder.resolve(FolderInventory.ADDRESSES));
+        requireKnownSpec(directory.resolve(DirectoryInventory.SPEC));
+        Optional<byte[]> addresses = ChecksummedFile.content(directory.resolve(DirectoryInventory.ADDRESSES));
         if (addresses.isPresent()) {
-            AddressBookFile.requireKnown(folder.resolve(FolderInventory.ADDRESSES), addresses.get());
+            AddressBookFile.requireKnown(directory.resolve(DirectoryInventory.ADDRESSES), addresses.get());
         }
-        header(folder.resolve(FolderInventory.BLOCKS));
-        requireKnownEntries(folder.resolve(FolderInventory.OWN));
+        header(directory.resolve(DirectoryInventory.BLOCKS));
+        requireKnownEntries(directory.resolve(DirectoryInventory.OWN));
     }
 
     private static void requireKnownSpec(Path file) throws NewerFormat {

@@ -44,7 +44,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
 
-final class PeerFolderTest {
+final class DataDirectoryTest {
     private final SecureRandom chance = new SecureRandom();
     private final RecordedReports reports = new RecordedReports();
 
@@ -55,14 +55,14 @@ final class PeerFolderTest {
     void aPeerKeepsItsKeyItsTokenAndItsNetwork() throws IOException {
         PublicKey key;
         String token;
-        try (PeerFolder folder = open()) {
-            assertThat(folder.networkSpec()).isEmpty();
-            key = folder.nodeKey(chance).publicKey();
-            token = folder.apiToken(chance);
-            store(folder, TestBlocks.SPEC).close();
+        try (DataDirectory directory = open()) {
+            assertThat(directory.networkSpec()).isEmpty();
+            key = directory.nodeKey(chance).publicKey();
+            token = directory.apiToken(chance);
+            store(directory, TestBlocks.SPEC).close();
         }
 
-        try (PeerFolder again = open()) {
+        try (DataDirectory again = open()) {
             assertThat(again.nodeKey(chance).publicKey()).isEqualTo(key);
             assertThat(again.apiToken(chance)).isEqualTo(token).matches("[0-9a-f]{64}");
             assertThat(again.networkSpec()).contains(TestBlocks.SPEC);
@@ -73,15 +73,15 @@ final class PeerFolderTest {
     @Test
     void theNodeKeyMayBeALinkToAProvidedFile(@TempDir Path provided) throws IOException {
         PublicKey key;
-        try (PeerFolder folder = open()) {
-            key = folder.nodeKey(chance).publicKey();
+        try (DataDirectory directory = open()) {
+            key = directory.nodeKey(chance).publicKey();
         }
         Path secret = provided.resolve("node.key");
         Files.move(path().resolve("node.key"), secret);
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("r--------"));
         Files.createSymbolicLink(path().resolve("node.key"), secret);
 
-        try (PeerFolder again = open()) {
+        try (DataDirectory again = open()) {
             assertThat(again.nodeKey(chance).publicKey()).isEqualTo(key);
         }
     }
@@ -91,8 +91,8 @@ final class PeerFolderTest {
         List<Block> chain = TestBlocks.chain(3, 2);
         Transaction own = TestBlocks.transaction(77);
         SavedAddressBook book = book(remembered(true), remembered(false));
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState()).isEqualTo(RecoveredState.nothing());
             store.persistAll(List.of(
                     List.of(new StoredEntry.CheckedBlock(chain.get(0)), new StoredEntry.OwnTransaction(own)),
@@ -101,8 +101,8 @@ final class PeerFolderTest {
             assertThat(store.archive().block(chain.get(2).id())).contains(chain.get(2));
         }
 
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState())
                     .isEqualTo(new RecoveredState(
                             chain.stream().map(Block::header).toList(),
@@ -120,8 +120,8 @@ final class PeerFolderTest {
         Transaction used = TestBlocks.transaction(1);
         Transaction waiting = TestBlocks.transaction(2);
         List<Transaction> afterOne;
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(used), new StoredEntry.OwnTransaction(waiting)));
             store.persist(List.of(usedUpTo(used, 1_000)));
             afterOne = store.recoveredState().ownTransactions();
@@ -130,8 +130,8 @@ final class PeerFolderTest {
         }
 
         assertThat(afterOne).containsExactly(used, waiting);
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState().ownTransactions()).containsExactly(waiting);
         }
     }
@@ -147,8 +147,8 @@ final class PeerFolderTest {
             state = state.with(transaction.sender(), new Account(Amount.of(1), count));
         }
         List<Transaction> open = List.of(TestBlocks.transaction(count), TestBlocks.transaction(count + 1));
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(used);
             store.persist(List.of(snapshot(state, 1_000)));
             store.persist(List.of(snapshot(state, 2_000)));
@@ -157,8 +157,8 @@ final class PeerFolderTest {
             }
         }
 
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState().ownTransactions()).containsExactlyElementsOf(open);
         }
     }
@@ -167,16 +167,16 @@ final class PeerFolderTest {
     void aTransactionIsRemovedLongAfterItsExpiry() throws IOException {
         Transaction own = TestBlocks.transaction(1);
         long expiry = own.body().expiry().value();
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(own)));
             store.persist(List.of(snapshot(StateTrie.EMPTY, expiry + 1)));
 
             store.persist(List.of(snapshot(StateTrie.EMPTY, expiry + 1_001)));
         }
 
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState()).isEqualTo(RecoveredState.nothing());
         }
     }
@@ -196,8 +196,8 @@ final class PeerFolderTest {
     @Test
     void aTransactionStaysWhileTheSnapshotsThatSettleItAreNotFinal() throws IOException {
         Transaction own = TestBlocks.transaction(1);
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(own)));
             for (long height = 1_000; height <= 5_000; height += 1_000) {
                 Snapshot stalled = usedUpTo(own, height).snapshot();
@@ -218,14 +218,14 @@ final class PeerFolderTest {
         Transaction own = TestBlocks.transaction(1);
         DroppedTransaction dropped = new DroppedTransaction(
                 own.id(), new DropReason(Fault.BALANCE_TOO_LOW, 1, own.body().expiry()));
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(own), new StoredEntry.Dropped(List.of(dropped))));
             store.persist(List.of(snapshot(StateTrie.EMPTY, 1)));
         }
 
-        try (PeerFolder folder = open();
-                Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open();
+                Store store = store(directory, TestBlocks.SPEC)) {
             RecoveredState recovered = store.recoveredState();
             assertThat(recovered.ownTransactions()).isEmpty();
             assertThat(recovered.dropped()).containsExactly(dropped);
@@ -233,24 +233,24 @@ final class PeerFolderTest {
     }
 
     @Test
-    void anOpenFolderCannotBeOpenedAgain() throws IOException {
-        try (PeerFolder folder = open()) {
+    void anOpenDirectoryCannotBeOpenedAgain() throws IOException {
+        try (DataDirectory directory = open()) {
             assertThatThrownBy(this::open)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("is in use by another peer")
                     .hasMessageContaining("process " + ProcessHandle.current().pid())
                     .hasMessageContaining("choose another data directory");
-            assertThat(folder.nodeKey(chance)).isNotNull();
+            assertThat(directory.nodeKey(chance)).isNotNull();
         }
         open().close();
     }
 
     @Test
     void nothingInItIsOpenToOthers() throws IOException {
-        try (PeerFolder folder = open()) {
-            folder.nodeKey(chance);
-            folder.apiToken(chance);
-            try (Store store = store(folder, TestBlocks.SPEC)) {
+        try (DataDirectory directory = open()) {
+            directory.nodeKey(chance);
+            directory.apiToken(chance);
+            try (Store store = store(directory, TestBlocks.SPEC)) {
                 store.persist(List.of(
                         new StoredEntry.CheckedBlock(TestBlocks.chain(1, 0).get(0)),
                         new StoredEntry.OwnTransaction(TestBlocks.transaction(1)),
@@ -272,15 +272,15 @@ final class PeerFolderTest {
     }
 
     @Test
-    void aPeerFolderThatOthersMayReadBecomesPrivate() throws IOException {
+    void aPeerDirectoryThatOthersMayReadBecomesPrivate() throws IOException {
         Files.createDirectory(path());
         Files.writeString(path().resolve("peer.log"), "started");
         open(path(), "rwxr-xr-x");
 
         open().close();
         assertThat(permissions(path())).isEqualTo("rwx------");
-        try (PeerFolder folder = open()) {
-            folder.nodeKey(chance);
+        try (DataDirectory directory = open()) {
+            directory.nodeKey(chance);
         }
         open(path(), "rwxrwxrwx");
         open().close();
@@ -289,7 +289,7 @@ final class PeerFolderTest {
     }
 
     @Test
-    void aReadableFolderWithUnrelatedFilesIsRefusedAndUnchanged() throws IOException {
+    void aReadableDirectoryWithUnrelatedFilesIsRefusedAndUnchanged() throws IOException {
         Files.createDirectories(path().resolve("photographs"));
         open(path(), "rwxr-xr-x");
 
@@ -301,17 +301,17 @@ final class PeerFolderTest {
         }
     }
 
-    private static void open(Path folder, String permissions) throws IOException {
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(permissions));
+    private static void open(Path directory, String permissions) throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(permissions));
     }
 
     @Test
     void aKeyThatOthersMayReadIsRefusedAndTheFixNamed() throws IOException {
-        try (PeerFolder folder = open()) {
-            folder.nodeKey(chance);
+        try (DataDirectory directory = open()) {
+            directory.nodeKey(chance);
             Files.setPosixFilePermissions(path().resolve("node.key"), PosixFilePermissions.fromString("rw-r-----"));
 
-            assertThatThrownBy(() -> folder.nodeKey(chance))
+            assertThatThrownBy(() -> directory.nodeKey(chance))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("chmod 600 " + path().resolve("node.key"));
         }
@@ -319,16 +319,16 @@ final class PeerFolderTest {
 
     @Test
     void aDamagedKeyIsNeverReplacedSilently() throws IOException {
-        try (PeerFolder folder = open()) {
-            folder.nodeKey(chance);
+        try (DataDirectory directory = open()) {
+            directory.nodeKey(chance);
             Files.write(path().resolve("node.key"), new byte[] {1, 2, 3});
 
-            assertThatThrownBy(() -> folder.nodeKey(chance)).hasMessageContaining("restore it from a backup");
+            assertThatThrownBy(() -> directory.nodeKey(chance)).hasMessageContaining("restore it from a backup");
         }
     }
 
     @Test
-    void aFolderOfAnotherNetworkIsRefusedAndBothAreNamed() throws IOException {
+    void aDirectoryOfAnotherNetworkIsRefusedAndBothAreNamed() throws IOException {
         NetworkSpec other = new NetworkSpec(
                 "other-net",
                 1,
@@ -338,10 +338,10 @@ final class PeerFolderTest {
                 TestBlocks.SPEC.blockReward(),
                 TestBlocks.SPEC.feePerKibMin(),
                 List.of());
-        try (PeerFolder folder = open()) {
-            store(folder, TestBlocks.SPEC).close();
+        try (DataDirectory directory = open()) {
+            store(directory, TestBlocks.SPEC).close();
 
-            assertThatThrownBy(() -> store(folder, other))
+            assertThatThrownBy(() -> store(directory, other))
                     .hasMessageContaining("'disk-test'")
                     .hasMessageContaining("'other-net'")
                     .hasMessageContaining("choose another data directory");
@@ -350,21 +350,21 @@ final class PeerFolderTest {
 
     @Test
     void aFileThatHoldsNoTokenIsReplaced() throws IOException {
-        try (PeerFolder folder = open()) {
-            folder.apiToken(chance);
+        try (DataDirectory directory = open()) {
+            directory.apiToken(chance);
             Files.writeString(path().resolve("api.token"), "short");
 
-            assertThat(folder.apiToken(chance)).matches("[0-9a-f]{64}");
+            assertThat(directory.apiToken(chance)).matches("[0-9a-f]{64}");
             assertThat(reports.kinds()).containsExactly(DiskReport.Kind.IGNORED);
         }
     }
 
-    private PeerFolder open() throws IOException {
-        return PeerFolder.open(path(), reports);
+    private DataDirectory open() throws IOException {
+        return DataDirectory.open(path(), reports);
     }
 
-    private static Store store(PeerFolder folder, NetworkSpec spec) throws IOException {
-        return folder.store(spec, Runnable::run);
+    private static Store store(DataDirectory directory, NetworkSpec spec) throws IOException {
+        return directory.store(spec, Runnable::run);
     }
 
     private Path path() {

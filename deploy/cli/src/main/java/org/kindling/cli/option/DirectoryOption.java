@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code --data}: the data directory of a peer that need not be running. */
-public final class FolderOption {
+public final class DirectoryOption {
     /** Ends the description of the option. */
     static final String DEFAULT = " (default: the user's own, which 'kindling options' shows).";
 
@@ -21,11 +21,11 @@ public final class FolderOption {
     private @Nullable Path data;
 
     /** The named directory, or the default one. */
-    public Path folder() {
+    public Path directory() {
         return data != null
                 ? data
                 : Settings.of(command)
-                        .defaultFolder()
+                        .defaultDirectory()
                         .orElseThrow(() -> new CommandFailed(
                                 ExitCode.USAGE,
                                 "no data directory given, and this user has no home directory; add --data DIR"));

@@ -19,7 +19,7 @@ import java.util.Set;
  * <p>The first byte of the file is locked while a process takes the directory, the rest once it owns it. Rationale: in
  * between, no other process can take the directory, and none yet trusts the files that the previous owner left in it.
  */
-public final class FolderLock implements Closeable {
+public final class DirectoryLock implements Closeable {
     public static final String NAME = "lock";
     private static final int PID_DIGITS_MAX = 10;
     private static final long WINDOWS_FIRST = 1L << 30;
@@ -33,7 +33,7 @@ public final class FolderLock implements Closeable {
     private final Path file;
     private final FileChannel channel;
 
-    private FolderLock(Path file, FileChannel channel) {
+    private DirectoryLock(Path file, FileChannel channel) {
         this.file = file;
         this.channel = channel;
         HELD_HERE.add(file);
@@ -62,11 +62,11 @@ public final class FolderLock implements Closeable {
      * @throws InUse if another process, or another part of this one, has it
      * @throws IOException if it cannot be written or cleaned
      */
-    public static FolderLock take(Path folder, String whose, Tidying tidying) throws IOException {
-        Path file = folder.toRealPath().resolve(NAME);
-        Optional<FolderLock> taken = claim(file);
+    public static DirectoryLock take(Path directory, String whose, Tidying tidying) throws IOException {
+        Path file = directory.toRealPath().resolve(NAME);
+        Optional<DirectoryLock> taken = claim(file);
         if (taken.isEmpty()) {
-            throw new InUse(folder + " is in use by another " + whose + holder(file)
+            throw new InUse(directory + " is in use by another " + whose + holder(file)
                     + "; stop that one first, or choose another data directory");
         }
         try {
@@ -79,11 +79,11 @@ public final class FolderLock implements Closeable {
     }
 
     /** Rejects a directory in which the name of the lock is taken by a file that is none, and that would be emptied. */
-    public static void requireNoOtherFile(Path folder) throws IOException {
-        Path file = folder.resolve(NAME);
+    public static void requireNoOtherFile(Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
         synchronized (HELD_HERE) {
             if (!Files.isRegularFile(file)
-                    || HELD_HERE.contains(folder.toRealPath().resolve(NAME))) {
+                    || HELD_HERE.contains(directory.toRealPath().resolve(NAME))) {
                 return;
             }
             if (Files.size(file) > PID_DIGITS_MAX
@@ -94,7 +94,7 @@ public final class FolderLock implements Closeable {
         }
     }
 
-    private static Optional<FolderLock> claim(Path file) throws IOException {
+    private static Optional<DirectoryLock> claim(Path file) throws IOException {
         synchronized (HELD_HERE) {
             if (HELD_HERE.contains(file)) {
                 return Optional.empty();
@@ -108,7 +108,7 @@ public final class FolderLock implements Closeable {
                     channel.close();
                 }
             }
-            return isLocked ? Optional.of(new FolderLock(file, channel)) : Optional.empty();
+            return isLocked ? Optional.of(new DirectoryLock(file, channel)) : Optional.empty();
         }
     }
 
@@ -121,10 +121,10 @@ public final class FolderLock implements Closeable {
     }
 
     /** Whether another running process has locked and cleaned this directory. */
-    public static boolean isHeldElsewhere(Path folder) {
+    public static boolean isHeldElsewhere(Path directory) {
         synchronized (HELD_HERE) {
             try {
-                Path file = folder.toRealPath().resolve(NAME);
+                Path file = directory.toRealPath().resolve(NAME);
                 return !HELD_HERE.contains(file) && isHeld(file);
             } catch (IOException noLock) {
                 return false;

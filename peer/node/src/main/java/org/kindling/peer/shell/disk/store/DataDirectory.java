@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.kindling.files.BearerToken;
-import org.kindling.files.FolderLock;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.DiskReport;
@@ -30,17 +30,17 @@ import org.kindling.protocol.ledger.NetworkSpec;
 /**
  * The data directory of one peer: its key, its network, its API token and its {@link Store}.
  *
- * <p>Used by one process at a time ({@link FolderLock}). Only the owner may read the files created here.
+ * <p>Used by one process at a time ({@link DirectoryLock}). Only the owner may read the files created here.
  */
-public final class PeerFolder implements Closeable {
+public final class DataDirectory implements Closeable {
     private static final String TOKEN_FILE = "api.token";
 
-    private final Path folder;
-    private final FolderLock lock;
+    private final Path directory;
+    private final DirectoryLock lock;
     private final Consumer<DiskReport> reports;
 
-    private PeerFolder(Path folder, FolderLock lock, Consumer<DiskReport> reports) {
-        this.folder = folder;
+    private DataDirectory(Path directory, DirectoryLock lock, Consumer<DiskReport> reports) {
+        this.directory = directory;
         this.lock = lock;
         this.reports = reports;
     }
@@ -53,12 +53,12 @@ public final class PeerFolder implements Closeable {
      * @throws IOException if another process has it, it cannot be written, or others can read it and it has unrelated
      *     files
      */
-    public static PeerFolder open(Path folder, Consumer<DiskReport> reports) throws IOException {
-        requireUsable(folder);
-        new FolderInventory(folder).requireNoOtherFiles();
-        requireKnownFormats(folder);
-        PrivateFiles.createFolder(folder);
-        return new PeerFolder(folder, FolderLock.take(folder, "peer", () -> {}), reports);
+    public static DataDirectory open(Path directory, Consumer<DiskReport> reports) throws IOException {
+        requireUsable(directory);
+        new DirectoryInventory(directory).requireNoOtherFiles();
+        requireKnownFormats(directory);
+        PrivateFiles.createDirectory(directory);
+        return new DataDirectory(directory, DirectoryLock.take(directory, "peer", () -> {}), reports);
     }
 
     /**
@@ -66,20 +66,21 @@ public final class PeerFolder implements Closeable {
      *
      * @throws NewerFormat if a later version wrote one of its files
      */
-    public static void requireKnownFormats(Path folder) throws IOException {
-        FolderFormats.requireKnown(folder);
+    public static void requireKnownFormats(Path directory) throws IOException {
+        DirectoryFormats.requireKnown(directory);
     }
 
     /** Opening makes the directory private, so it must not be one that is used for something else. */
-    private static void requireUsable(Path folder) throws IOException {
-        boolean isUsable = !PrivateFiles.isOpenToOthers(folder) || Files.exists(folder.resolve(FolderInventory.KEY));
+    private static void requireUsable(Path directory) throws IOException {
+        boolean isUsable =
+                !PrivateFiles.isOpenToOthers(directory) || Files.exists(directory.resolve(DirectoryInventory.KEY));
         if (isUsable) {
             return;
         }
-        try (Stream<Path> content = Files.list(folder)) {
+        try (Stream<Path> content = Files.list(directory)) {
             if (content.anyMatch(file -> !file.toString().endsWith(".log"))) {
-                throw new IOException(folder + " can be read by others and has unrelated files; run: chmod 700 "
-                        + folder + ", or choose another data directory");
+                throw new IOException(directory + " can be read by others and has unrelated files; run: chmod 700 "
+                        + directory + ", or choose another data directory");
             }
         }
     }
@@ -100,8 +101,8 @@ public final class PeerFolder implements Closeable {
      * @param unlocked the key in an encrypted file
      */
     public KeyPair nodeKey(SecureRandom random, Optional<KeyPair> unlocked) throws IOException {
-        SmallFile file = file(FolderInventory.KEY);
-        List<String> traces = new FolderInventory(folder).tracesOfPeer();
+        SmallFile file = file(DirectoryInventory.KEY);
+        List<String> traces = new DirectoryInventory(directory).tracesOfPeer();
         if (!file.exists() && !traces.isEmpty()) {
             throw new IOException(file.path() + " is missing although " + String.join(", ", traces)
                     + " show that a peer has used this directory; restore it from a backup, or remove these files too to start"
@@ -121,7 +122,7 @@ public final class PeerFolder implements Closeable {
         }
         Bytes seed = Bytes.wrap(file.read().orElse(new byte[0]));
         if (seed.size() != KeyPair.SEED_SIZE) {
-            List<String> all = new ArrayList<>(List.of(FolderInventory.KEY));
+            List<String> all = new ArrayList<>(List.of(DirectoryInventory.KEY));
             all.addAll(traces);
             throw new IOException(file.path() + " is damaged; restore it from a backup, or remove "
                     + String.join(", ", all)
@@ -131,13 +132,13 @@ public final class PeerFolder implements Closeable {
     }
 
     /** The node id of the peer in this directory, read without locking it; empty if there is none. */
-    public static Optional<NodeId> nodeId(Path folder) {
-        return NodeKeyFile.in(folder).publicKey().map(NodeId::of);
+    public static Optional<NodeId> nodeId(Path directory) {
+        return NodeKeyFile.in(directory).publicKey().map(NodeId::of);
     }
 
     /** The network this directory belongs to, if it has one yet. */
     public Optional<NetworkSpec> networkSpec() {
-        SmallFile file = file(FolderInventory.SPEC);
+        SmallFile file = file(DirectoryInventory.SPEC);
         Optional<byte[]> content = file.read();
         try {
             return content.isEmpty() ? Optional.empty() : Optional.of(LedgerReader.networkSpec(content.get()));
@@ -149,12 +150,12 @@ public final class PeerFolder implements Closeable {
 
     /** Why there is no {@link #networkSpec}, and what to do, as a text that can follow "cannot start: ". */
     public String whyNoNetwork() {
-        SmallFile file = file(FolderInventory.SPEC);
+        SmallFile file = file(DirectoryInventory.SPEC);
         return file.exists()
                 ? file.path()
                         + " is damaged, and there is no intact older version; name the network again, use a capsule of"
                         + " it, or restore the file from a backup"
-                : folder + " belongs to no network yet; name a network or use a capsule";
+                : directory + " belongs to no network yet; name a network or use a capsule";
     }
 
     /**
@@ -162,8 +163,8 @@ public final class PeerFolder implements Closeable {
      * {@code api.token}.
      */
     public String apiToken(SecureRandom random) throws IOException {
-        Path file = folder.resolve(TOKEN_FILE);
-        FolderInventory inventory = new FolderInventory(folder);
+        Path file = directory.resolve(TOKEN_FILE);
+        DirectoryInventory inventory = new DirectoryInventory(directory);
         Optional<String> held = BearerToken.read(file);
         if (held.isPresent()) {
             return held.get();
@@ -183,14 +184,15 @@ public final class PeerFolder implements Closeable {
      * @throws IOException if the directory belongs to another network, or its files cannot be read at all
      */
     public Store store(NetworkSpec spec, Executor background) throws IOException {
-        new FolderInventory(folder).reportMissing(reports);
+        new DirectoryInventory(directory).reportMissing(reports);
         Optional<NetworkSpec> kept = networkSpec();
         if (kept.isPresent() && !kept.get().id().equals(spec.id())) {
-            throw new IOException(folder + " belongs to network '" + kept.get().name() + "' ("
-                    + kept.get().id() + "), not to '" + spec.name() + "' (" + spec.id()
-                    + "); choose another data directory");
+            throw new IOException(
+                    directory + " belongs to network '" + kept.get().name() + "' ("
+                            + kept.get().id() + "), not to '" + spec.name() + "' (" + spec.id()
+                            + "); choose another data directory");
         }
-        Store store = Store.open(folder, spec, new Store.World(ChannelFile::open, background, reports));
+        Store store = Store.open(directory, spec, new Store.World(ChannelFile::open, background, reports));
         try {
             keep(spec, kept.isPresent());
             return store;
@@ -205,7 +207,7 @@ public final class PeerFolder implements Closeable {
      * replaced by that of another network.
      */
     private void keep(NetworkSpec spec, boolean isKnown) throws IOException {
-        SmallFile file = file(FolderInventory.SPEC);
+        SmallFile file = file(DirectoryInventory.SPEC);
         if (!isKnown) {
             file.writeTwice(LedgerCodec.encode(spec));
         } else if (!file.isIntact()) {
@@ -214,7 +216,7 @@ public final class PeerFolder implements Closeable {
     }
 
     private SmallFile file(String name) {
-        return new SmallFile(folder.resolve(name), reports);
+        return new SmallFile(directory.resolve(name), reports);
     }
 
     /** Releases the lock. */

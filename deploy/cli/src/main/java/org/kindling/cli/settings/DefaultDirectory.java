@@ -10,8 +10,8 @@ import java.util.Optional;
  * The data directory of a peer if none is named: below {@code XDG_DATA_HOME} (XDG Base Directory Specification), or
  * where the operating system keeps the data of a user's programs.
  */
-final class DefaultFolder {
-    private DefaultFolder() {}
+final class DefaultDirectory {
+    private DefaultDirectory() {}
 
     /**
      * Empty for a user without a home directory.

@@ -14,90 +14,90 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One folder, and two processes that want it. */
+/** One directory, and two processes that want it. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
-final class FolderLockIT {
+final class DirectoryLockIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** On Linux a process loses its lock when it closes any descriptor of the file. */
     @Test
     void aSecondAttemptInTheSameProcessKeepsTheLock() throws Exception {
-        Path otherName = Files.createSymbolicLink(folder.resolve("other-name"), folder);
-        try (FolderLock held = take(folder)) {
-            assertThatThrownBy(() -> take(folder)).isInstanceOf(FolderLock.InUse.class);
-            assertThatThrownBy(() -> take(otherName)).isInstanceOf(FolderLock.InUse.class);
-            assertThat(FolderLock.isHeldElsewhere(folder)).isFalse();
-            assertThat(FolderLock.isHeldElsewhere(otherName)).isFalse();
+        Path otherName = Files.createSymbolicLink(directory.resolve("other-name"), directory);
+        try (DirectoryLock held = take(directory)) {
+            assertThatThrownBy(() -> take(directory)).isInstanceOf(DirectoryLock.InUse.class);
+            assertThatThrownBy(() -> take(otherName)).isInstanceOf(DirectoryLock.InUse.class);
+            assertThat(DirectoryLock.isHeldElsewhere(directory)).isFalse();
+            assertThat(DirectoryLock.isHeldElsewhere(otherName)).isFalse();
 
-            try (Other other = new Other(folder)) {
+            try (Other other = new Other(directory)) {
                 assertThat(other.says())
                         .contains("is in use by another test")
                         .contains("process " + ProcessHandle.current().pid());
             }
             assertThat(held).isNotNull();
         }
-        try (Other other = new Other(folder)) {
+        try (Other other = new Other(directory)) {
             assertThat(other.says()).isEqualTo("tidies");
         }
     }
 
     @Test
-    void aFolderIsSeenAsHeldOnlyOnceTidiedAndCannotBeTakenMeanwhile() throws Exception {
-        try (Other other = new Other(folder)) {
+    void aDirectoryIsSeenAsHeldOnlyOnceTidiedAndCannotBeTakenMeanwhile() throws Exception {
+        try (Other other = new Other(directory)) {
             assertThat(other.says()).isEqualTo("tidies");
-            assertThat(FolderLock.isHeldElsewhere(folder)).isFalse();
-            assertThatThrownBy(() -> take(folder)).hasMessageContaining("process " + other.pid());
+            assertThat(DirectoryLock.isHeldElsewhere(directory)).isFalse();
+            assertThatThrownBy(() -> take(directory)).hasMessageContaining("process " + other.pid());
 
             other.letGoOn();
 
             assertThat(other.says()).isEqualTo("holds");
-            assertThat(FolderLock.isHeldElsewhere(folder)).isTrue();
+            assertThat(DirectoryLock.isHeldElsewhere(directory)).isTrue();
         }
-        assertThat(FolderLock.isHeldElsewhere(folder)).isFalse();
-        take(folder).close();
+        assertThat(DirectoryLock.isHeldElsewhere(directory)).isFalse();
+        take(directory).close();
     }
 
     @Test
-    void aFolderThatCannotBeTidiedIsFreeAgain() throws Exception {
-        assertThatThrownBy(() -> FolderLock.take(folder, "test", () -> {
+    void aDirectoryThatCannotBeTidiedIsFreeAgain() throws Exception {
+        assertThatThrownBy(() -> DirectoryLock.take(directory, "test", () -> {
                     throw new IOException("full");
                 }))
                 .hasMessage("full");
 
-        take(folder).close();
+        take(directory).close();
     }
 
     @Test
     void closingALockTwiceDoesNotReleaseALaterOne() throws Exception {
-        FolderLock first = take(folder);
+        DirectoryLock first = take(directory);
         first.close();
-        try (FolderLock second = take(folder)) {
+        try (DirectoryLock second = take(directory)) {
             first.close();
 
-            assertThatThrownBy(() -> take(folder)).isInstanceOf(FolderLock.InUse.class);
+            assertThatThrownBy(() -> take(directory)).isInstanceOf(DirectoryLock.InUse.class);
             assertThat(second).isNotNull();
         }
     }
 
-    private static FolderLock take(Path folder) throws IOException {
-        return FolderLock.take(folder, "test", () -> {});
+    private static DirectoryLock take(Path directory) throws IOException {
+        return DirectoryLock.take(directory, "test", () -> {});
     }
 
-    /** A process that holds the folder until it is closed. */
+    /** A process that holds the directory until it is closed. */
     private static final class Other implements AutoCloseable {
         private final Process process;
         private final BufferedReader out;
 
-        Other(Path folder) throws IOException {
+        Other(Path directory) throws IOException {
             process = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
                             "-XX:TieredStopAtLevel=1",
                             "-cp",
                             System.getProperty("java.class.path"),
-                            FolderLockProcess.class.getName(),
-                            folder.toString())
+                            DirectoryLockProcess.class.getName(),
+                            directory.toString())
                     .redirectErrorStream(true)
                     .start();
             out = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.lifecycle.SecretArguments;
-import org.kindling.cli.option.DataDirectoryProbe;
+import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
@@ -31,8 +31,8 @@ record PeerSettings(CommandSpec root, Path directory) {
     }
 
     void requirePeer() {
-        DataDirectoryProbe.rejectForbidden(directory);
-        if (!DataDirectoryProbe.hasPeer(directory) && !new StoredOptions(directory).exists()) {
+        DirectoryProbe.rejectForbidden(directory);
+        if (!DirectoryProbe.hasPeer(directory) && !new StoredOptions(directory).exists()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "no peer has run in '" + directory + "'; name its data directory with --data DIR");
         }

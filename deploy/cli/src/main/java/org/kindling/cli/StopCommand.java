@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.kindling.cli.lifecycle.KindlingProcess;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.localnet.UpCommand;
-import org.kindling.cli.option.DataDirectoryProbe;
 import org.kindling.cli.option.DirectoryOption;
+import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -56,10 +56,10 @@ final class StopCommand implements Runnable {
     @Override
     public void run() {
         Path directory = data.directory();
-        DataDirectoryProbe.rejectFile(directory);
-        DataDirectoryProbe.rejectForbidden(directory);
+        DirectoryProbe.rejectFile(directory);
+        DirectoryProbe.rejectForbidden(directory);
         List<Path> peers = UpCommand.peerDirectories(directory);
-        boolean isNetwork = !peers.isEmpty() && !DataDirectoryProbe.hasPeer(directory);
+        boolean isNetwork = !peers.isEmpty() && !DirectoryProbe.hasPeer(directory);
         Path own = isNetwork ? UpCommand.lockDirectory(directory) : directory;
         List<Path> locked = Stream.concat(Stream.of(own), isNetwork ? peers.stream() : Stream.of())
                 .filter(StopCommand::isLocked)
@@ -83,7 +83,7 @@ final class StopCommand implements Runnable {
     }
 
     private static boolean wasUsed(Path directory) {
-        return Files.exists(directory.resolve("lock")) || DataDirectoryProbe.hasPeer(directory);
+        return Files.exists(directory.resolve("lock")) || DirectoryProbe.hasPeer(directory);
     }
 
     private static boolean isLocked(Path directory) {

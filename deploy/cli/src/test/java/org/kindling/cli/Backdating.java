@@ -22,7 +22,7 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.peer.lab.model.PeerPlan;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Endpoint;
@@ -42,7 +42,7 @@ final class Backdating implements Closeable {
     private final Instant since;
     private final Simulation simulation = new Simulation(1, NetworkConditions.fair());
     private final List<Store> stores = new ArrayList<>();
-    private final List<DataDirectory> directories = new ArrayList<>();
+    private final List<PeerFiles> directories = new ArrayList<>();
 
     /** @param since simulated time at which the validators start */
     Backdating(Instant since) {
@@ -51,7 +51,7 @@ final class Backdating implements Closeable {
 
     /** Adds a validator with the content of its data directory, at the endpoint the others know. */
     void join(Path directory, Endpoint endpoint, KeyPair validator) throws IOException {
-        DataDirectory directoryPath = DataDirectory.open(directory, report -> {});
+        PeerFiles directoryPath = PeerFiles.open(directory, report -> {});
         directories.add(directoryPath);
         KeyPair key = directoryPath.nodeKey(new SecureRandom());
         NetworkSpec spec = directoryPath.networkSpec().orElseThrow();
@@ -98,7 +98,7 @@ final class Backdating implements Closeable {
         for (Store store : stores) {
             store.close();
         }
-        for (DataDirectory directoryPath : directories) {
+        for (PeerFiles directoryPath : directories) {
             directoryPath.close();
         }
     }

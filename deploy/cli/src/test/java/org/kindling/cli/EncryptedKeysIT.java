@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 
 /** A validator whose node key and wallet are encrypted. */
 @Tag("processes")
@@ -25,11 +25,10 @@ final class EncryptedKeysIT {
     void onePassphraseOpensBothKeysOfAValidator() throws Exception {
         Files.writeString(directory.resolve("secret"), "correct horse");
         Kindling.run(directory, "network", "create", "village", "--out", "village");
-        try (DataDirectory data = DataDirectory.open(directory.resolve("me"), report -> {})) {
+        try (PeerFiles data = PeerFiles.open(directory.resolve("me"), report -> {})) {
             data.nodeKey(new SecureRandom());
         }
-        String node =
-                DataDirectory.nodeId(directory.resolve("me")).orElseThrow().hex();
+        String node = PeerFiles.nodeId(directory.resolve("me")).orElseThrow().hex();
         for (String key : List.of("me", "village/validator-1.wallet")) {
             Kindling.Said said =
                     Kindling.run(directory, "wallet", "passphrase", key, "--new-passphrase-file", "secret");

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.identity.NodeId;
 
 /** The node key of a peer with a passphrase, as users see it. */
@@ -33,10 +33,10 @@ final class EncryptedNodeKeyTest {
                 "village",
                 "--out",
                 directory.resolve("village").toString());
-        try (DataDirectory peer = DataDirectory.open(data, report -> {})) {
+        try (PeerFiles peer = PeerFiles.open(data, report -> {})) {
             peer.nodeKey(new SecureRandom());
         }
-        node = DataDirectory.nodeId(data);
+        node = PeerFiles.nodeId(data);
     }
 
     @Test
@@ -44,12 +44,12 @@ final class EncryptedNodeKeyTest {
         CommandOutput encrypted = passphrase(data, "--new-passphrase-file", secret.toString());
         assertThat(encrypted.exitCode()).as(encrypted.err()).isZero();
         assertThat(encrypted.err()).contains("is encrypted. Without the passphrase the peer cannot start again");
-        assertThat(DataDirectory.nodeId(data)).isEqualTo(node);
+        assertThat(PeerFiles.nodeId(data)).isEqualTo(node);
 
         CommandOutput removed =
                 passphrase(data.resolve("node.key"), "--passphrase-file", secret.toString(), "--remove");
         assertThat(removed.err()).contains("is not encrypted any more");
-        assertThat(DataDirectory.nodeId(data)).isEqualTo(node);
+        assertThat(PeerFiles.nodeId(data)).isEqualTo(node);
     }
 
     @Test
@@ -60,7 +60,7 @@ final class EncryptedNodeKeyTest {
         assertThat(peer().err()).contains("node.key' is encrypted; run the command on a terminal, or add");
         assertThat(peer("--passphrase-file", wrong.toString()).err())
                 .contains("the passphrase of", "node.key' is wrong; the file is intact, try again");
-        assertThat(DataDirectory.nodeId(data)).isEqualTo(node);
+        assertThat(PeerFiles.nodeId(data)).isEqualTo(node);
     }
 
     @Test

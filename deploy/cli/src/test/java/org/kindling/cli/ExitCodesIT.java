@@ -24,7 +24,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.MinedNetwork;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
@@ -265,7 +265,7 @@ final class ExitCodesIT {
 
     @Test
     void runningPeerIsNotStartedTwice() throws Exception {
-        try (DataDirectory taken = DataDirectory.open(directory.resolve("peer-1"), report -> {})) {
+        try (PeerFiles taken = PeerFiles.open(directory.resolve("peer-1"), report -> {})) {
             NetworkFiles.write(directory, network("village"));
             taken.store(network("village"), Runnable::run).close();
 
@@ -307,7 +307,7 @@ final class ExitCodesIT {
     }
 
     private void joinVillage(String name) throws Exception {
-        try (DataDirectory dataDirectory = DataDirectory.open(directory.resolve(name), report -> {})) {
+        try (PeerFiles dataDirectory = PeerFiles.open(directory.resolve(name), report -> {})) {
             dataDirectory.nodeKey(new SecureRandom());
             dataDirectory.store(network("village"), Runnable::run).close();
         }

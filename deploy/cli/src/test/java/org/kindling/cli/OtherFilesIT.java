@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 
 /** Commands touch only what they create. */
 final class OtherFilesIT {
@@ -114,7 +114,7 @@ final class OtherFilesIT {
         for (Path file : List.of(mine("a/lock"), mine("b/snapshots"))) {
             Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwx------"));
 
-            assertThatThrownBy(() -> DataDirectory.open(file.getParent(), report -> {}))
+            assertThatThrownBy(() -> PeerFiles.open(file.getParent(), report -> {}))
                     .hasMessageContaining("move it away");
             assertThat(file).hasContent("mine");
         }

@@ -16,7 +16,7 @@ import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.state.StateTrie;
 import org.kindling.peer.core.consensus.pow.Retarget;
 import org.kindling.peer.core.consensus.pow.WorkNetwork;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.crypto.Hash;
@@ -112,10 +112,10 @@ final class SignedChain {
      * @param reports receives what the disk reports
      */
     void writeTo(Path directory, Consumer<String> reports) throws IOException {
-        try (DataDirectory dataDirectory = DataDirectory.open(directory, report -> reports.accept(report.line()))) {
-            dataDirectory.apiToken(new SecureRandom());
-            dataDirectory.nodeKey(new SecureRandom());
-            try (Store store = dataDirectory.store(spec, Runnable::run)) {
+        try (PeerFiles peerFiles = PeerFiles.open(directory, report -> reports.accept(report.line()))) {
+            peerFiles.apiToken(new SecureRandom());
+            peerFiles.nodeKey(new SecureRandom());
+            try (Store store = peerFiles.store(spec, Runnable::run)) {
                 build(block -> persist(store, block));
             }
         } catch (UncheckedIOException e) {

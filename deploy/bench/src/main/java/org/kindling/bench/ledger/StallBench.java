@@ -26,7 +26,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -135,7 +135,7 @@ public record StallBench(int slots, int starts, Path directory, Consumer<String>
         public static void main(String[] arguments) throws IOException {
             int slots = Integer.parseInt(arguments[2]);
             NetworkSpec spec = VotedChain.spec((long) HEALTHY_SLOTS + slots, System.currentTimeMillis());
-            try (DataDirectory home = DataDirectory.open(Path.of(arguments[0]), report -> {})) {
+            try (PeerFiles home = PeerFiles.open(Path.of(arguments[0]), report -> {})) {
                 home.apiToken(new SecureRandom());
                 home.nodeKey(new SecureRandom());
                 try (Store store = home.store(spec, Runnable::run)) {

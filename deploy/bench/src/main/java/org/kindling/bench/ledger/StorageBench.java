@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.kindling.bench.Rounding;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.LedgerCodec;
@@ -105,10 +105,9 @@ public final class StorageBench {
     }
 
     private void withStore(String name, NetworkSpec spec, Consumer<Store> work) throws IOException {
-        try (DataDirectory dataDirectory =
-                DataDirectory.open(directory.resolve(name), report -> progress.accept(report.line()))) {
-            dataDirectory.nodeKey(new SecureRandom());
-            try (Store store = dataDirectory.store(spec, Runnable::run)) {
+        try (PeerFiles peerFiles = PeerFiles.open(directory.resolve(name), report -> progress.accept(report.line()))) {
+            peerFiles.nodeKey(new SecureRandom());
+            try (Store store = peerFiles.store(spec, Runnable::run)) {
                 work.accept(store);
             }
         } catch (UncheckedIOException e) {

@@ -21,7 +21,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.ledger.Height;
@@ -76,7 +76,7 @@ public final class SyncBench {
         progress.accept("building " + chain.blocks() + " blocks of " + transactions + " signed transactions");
         chain.writeTo(server(0), progress);
         for (int source = 1; source < sources; source++) {
-            try (DataDirectory other = DataDirectory.open(server(source), report -> progress.accept(report.line()))) {
+            try (PeerFiles other = PeerFiles.open(server(source), report -> progress.accept(report.line()))) {
                 other.nodeKey(new SecureRandom());
             }
             Files.copy(server(0).resolve(BLOCKS), server(source).resolve(BLOCKS));

@@ -73,7 +73,7 @@ public final class PeerOption {
         if (directoryPath.isEmpty()) {
             return PeerClient.of(url());
         }
-        DataDirectoryProbe.rejectFile(directoryPath.get());
+        DirectoryProbe.rejectFile(directoryPath.get());
         return PeerClient.of(directoryPath.get());
     }
 
@@ -113,7 +113,7 @@ public final class PeerOption {
         boolean isStopped =
                 error.getCause() instanceof ConnectException || error.getCause() instanceof NoSuchFileException;
         return directory()
-                .filter(directory -> isStopped && DataDirectoryProbe.hasPeer(directory))
+                .filter(directory -> isStopped && DirectoryProbe.hasPeer(directory))
                 .map(directory -> new CommandFailed(ExitCode.NOT_READY, notRunning(directory), error))
                 .orElseGet(() -> CommandFailed.ofRequest(error));
     }
@@ -160,7 +160,7 @@ public final class PeerOption {
             throw new CommandFailed(ExitCode.USAGE, "--data and --api both name a peer; leave one of them out");
         }
         if (data == null && api == null) {
-            return Settings.of(command).defaultDirectory().filter(DataDirectoryProbe::hasPeer);
+            return Settings.of(command).defaultDirectory().filter(DirectoryProbe::hasPeer);
         }
         return isTyped("--api") ? Optional.empty() : Optional.ofNullable(data);
     }

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.option.DataDirectoryProbe;
+import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -27,8 +27,8 @@ final class StartCheck {
      * @return the network spec; empty if it must be fetched first
      */
     static Optional<NetworkSpec> requireNetwork(PeerOptions options) {
-        DataDirectoryProbe.rejectFile(options.directory());
-        DataDirectoryProbe.rejectForbidden(options.directory());
+        DirectoryProbe.rejectFile(options.directory());
+        DirectoryProbe.rejectForbidden(options.directory());
         rejectNewerFormats(options.directory());
         List<NetworkId> given = new ArrayList<>();
         options.spec().map(NetworkSpec::id).ifPresent(given::add);
@@ -56,8 +56,8 @@ final class StartCheck {
 
     /** Empty if the directory cannot be read; the peer then reports the reason when it starts. */
     private static Optional<NetworkSpec> storedSpec(Path directory) {
-        try (DataDirectory dataDirectory = DataDirectory.open(directory, report -> {})) {
-            return dataDirectory.networkSpec();
+        try (PeerFiles peerFiles = PeerFiles.open(directory, report -> {})) {
+            return peerFiles.networkSpec();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -65,7 +65,7 @@ final class StartCheck {
 
     private static void rejectNewerFormats(Path directory) {
         try {
-            DataDirectory.requireKnownFormats(directory);
+            PeerFiles.requireKnownFormats(directory);
         } catch (NewerFormat e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

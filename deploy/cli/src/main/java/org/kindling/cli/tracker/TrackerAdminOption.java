@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.json.Answer;
-import org.kindling.cli.option.DataDirectoryProbe;
+import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
@@ -81,7 +81,7 @@ public final class TrackerAdminOption {
                     ExitCode.USAGE,
                     "no tracker given; name its data directory with --data DIR, or its admin API with --admin HOST:PORT");
         }
-        DataDirectoryProbe.rejectFile(data);
+        DirectoryProbe.rejectFile(data);
         String stored = read(
                         data,
                         TrackerAdministration.TOKEN_FILE,

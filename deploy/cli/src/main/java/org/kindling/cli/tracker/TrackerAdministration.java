@@ -10,7 +10,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.option.DataDirectoryProbe;
+import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -108,7 +108,7 @@ public final class TrackerAdministration implements AutoCloseable {
         if (data == null) {
             return new TrackerAdministration(null, requested == null ? Choice.open() : requested, null);
         }
-        DataDirectoryProbe.rejectFile(data);
+        DirectoryProbe.rejectFile(data);
         try {
             LockedDirectory lockedDirectory = LockedDirectory.of(data);
             Choice stored = lockedDirectory.stored() == null ? Choice.open() : lockedDirectory.stored();

@@ -22,7 +22,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.diagnosis.EventName;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
@@ -50,12 +50,12 @@ final class DiskWriterTest {
     private final ArrayDeque<Runnable> deeds = new ArrayDeque<>();
 
     private final List<Throwable> bugs = new ArrayList<>();
-    private DataDirectory home;
+    private PeerFiles home;
     private DiskWriter disk;
 
     @BeforeEach
     void open() throws IOException {
-        home = DataDirectory.open(directory, report -> {});
+        home = PeerFiles.open(directory, report -> {});
         disk = owner(store());
     }
 

@@ -26,7 +26,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.disk.Location;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Amount;
@@ -281,7 +281,7 @@ final class PeerNodeIT {
             for (int attempt = 1; attempt <= 5; attempt++) {
                 assertThatThrownBy(() -> network.start(refused)).hasMessageContaining("choose another port");
 
-                assertThatCode(() -> DataDirectory.open(directory, report -> {}).close())
+                assertThatCode(() -> PeerFiles.open(directory, report -> {}).close())
                         .doesNotThrowAnyException();
             }
         }

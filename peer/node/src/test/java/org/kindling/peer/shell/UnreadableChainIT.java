@@ -15,7 +15,7 @@ import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.StakeChainFixture;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -102,7 +102,7 @@ final class UnreadableChainIT {
     }
 
     private void persist(NetworkSpec spec, List<StoredEntry> entries) throws Exception {
-        try (DataDirectory opened = DataDirectory.open(directory, report -> {})) {
+        try (PeerFiles opened = PeerFiles.open(directory, report -> {})) {
             opened.nodeKey(new SecureRandom());
             opened.apiToken(new SecureRandom());
             try (Store store = opened.store(spec, Runnable::run)) {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -21,7 +21,7 @@ public final class ValidatorNetworkFixture {
 
     /** The peer that will use this directory, as a genesis validator with this stake. */
     public static Voting.Founder in(Path directory, long stake) throws IOException {
-        try (DataDirectory home = DataDirectory.open(directory, report -> {})) {
+        try (PeerFiles home = PeerFiles.open(directory, report -> {})) {
             return founder(home.nodeKey(new SecureRandom()), stake);
         }
     }

@@ -17,8 +17,8 @@ import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.Peer;
-import org.kindling.peer.shell.disk.store.DataDirectory;
 import org.kindling.peer.shell.disk.store.PeerBackup;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Block;
@@ -48,7 +48,7 @@ public record NetworkExport(Path data, Path file) {
         try (Draft draft = Draft.beside(file)) {
             Path copy = draft.workspace();
             new PeerBackup(data).copyLedgerTo(copy);
-            try (DataDirectory directory = DataDirectory.open(copy, report -> {})) {
+            try (PeerFiles directory = PeerFiles.open(copy, report -> {})) {
                 NetworkSpec spec = directory.networkSpec().orElseThrow(() -> new IOException(directory.whyNoNetwork()));
                 try (Store store = directory.store(spec, Runnable::run)) {
                     NetworkFile.Summary summary = write(spec, store, draft.of(file), percent);

@@ -20,7 +20,7 @@ import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.ImportedChain;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -65,7 +65,7 @@ public record NetworkImport(Path file, Path data) {
             NetworkSpec spec = readRules(in);
 
             ImportedChain chain = new ImportedChain(spec);
-            try (DataDirectory directory = DataDirectory.open(draft.of(data), report -> {})) {
+            try (PeerFiles directory = PeerFiles.open(draft.of(data), report -> {})) {
                 SecureRandom random = new SecureRandom();
                 directory.nodeKey(random);
                 directory.apiToken(random);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 
 /** What {@code /v1/status} says about damaged files and an index that cannot be written. */
 final class DiskHealthIT {
@@ -29,7 +29,7 @@ final class DiskHealthIT {
 
     @Test
     void anIndexThatCannotBeWrittenIsReportedAndRecoversWithoutARestart() throws Exception {
-        try (DataDirectory ofAPeer = DataDirectory.open(directory, report -> {})) {
+        try (PeerFiles ofAPeer = PeerFiles.open(directory, report -> {})) {
             ofAPeer.nodeKey(new SecureRandom());
         }
         Path inTheWay = directory.resolve("index").resolve("transactions.db").resolve("full");

@@ -19,7 +19,7 @@ import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
 import org.kindling.peer.shell.disk.index.DiskIndex;
 import org.kindling.peer.shell.disk.log.ChannelFile;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
@@ -50,7 +50,7 @@ final class FullDiskIT {
     void aFullDiskLosesNothingSyncedServesReadsAndRecoversOnceThereIsRoom() throws IOException {
         Path ballast = mount.resolve("ballast");
         Files.write(ballast, new byte[4 << 20]);
-        try (DataDirectory directory = DataDirectory.open(mount.resolve("peer"), reports);
+        try (PeerFiles directory = PeerFiles.open(mount.resolve("peer"), reports);
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
             fill(store);
             int before = kept.size();
@@ -63,7 +63,7 @@ final class FullDiskIT {
             assertServed(store);
         }
 
-        try (DataDirectory directory = DataDirectory.open(mount.resolve("peer"), reports);
+        try (PeerFiles directory = PeerFiles.open(mount.resolve("peer"), reports);
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
             assertThat(store.recoveredState().headers())
                     .isEqualTo(kept.stream().map(Block::header).toList());

@@ -17,7 +17,7 @@ import org.kindling.peer.core.consensus.HeaderRules;
 import org.kindling.peer.core.consensus.pow.Retarget;
 import org.kindling.peer.core.consensus.pow.WorkNetwork;
 import org.kindling.peer.core.consensus.rules.ConsensusRules;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
@@ -73,7 +73,7 @@ public final class LongChain {
     /** Writes so many blocks and returns the last one. */
     public static BlockHeader write(Path directory, int blocks) throws IOException {
         LongChain chain = new LongChain(blocks);
-        try (DataDirectory home = DataDirectory.open(directory, report -> {})) {
+        try (PeerFiles home = PeerFiles.open(directory, report -> {})) {
             home.nodeKey(new SecureRandom());
             try (Store store = home.store(chain.spec, Runnable::run)) {
                 for (int i = 1; i <= blocks; i++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -30,7 +30,7 @@ final class LongChainBench {
         BlockHeader tip = LongChain.write(directory, blocks);
         long before = usedBytes();
         long start = System.nanoTime();
-        try (DataDirectory home = DataDirectory.open(directory, report -> {})) {
+        try (PeerFiles home = PeerFiles.open(directory, report -> {})) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
                 Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.shell.disk.LongChain;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 
@@ -35,10 +35,10 @@ final class NetworkFileTest {
         NetworkFile.Summary imported = imported("new");
 
         assertThat(imported.block()).isEqualTo(tip.id());
-        assertThat(DataDirectory.nodeId(directory.resolve("new")))
+        assertThat(PeerFiles.nodeId(directory.resolve("new")))
                 .isPresent()
-                .isNotEqualTo(DataDirectory.nodeId(directory.resolve("old")));
-        try (DataDirectory data = DataDirectory.open(directory.resolve("new"), report -> {});
+                .isNotEqualTo(PeerFiles.nodeId(directory.resolve("old")));
+        try (PeerFiles data = PeerFiles.open(directory.resolve("new"), report -> {});
                 Store store = data.store(imported.spec(), Runnable::run)) {
             RecoveredState state = store.recoveredState();
             assertThat(store.archive().frozen().height()).isEqualTo(768);

@@ -16,16 +16,11 @@ import org.slf4j.LoggerFactory;
 
 /** A data directory, locked and opened by this process: node key, network and ledger. Blocks on the disk. */
 public record OpenDirectory(
-        DataDirectory directory,
-        KeyPair key,
-        String apiToken,
-        NetworkSpec spec,
-        Store store,
-        RecentDiskReports reports) {
+        PeerFiles directory, KeyPair key, String apiToken, NetworkSpec spec, Store store, RecentDiskReports reports) {
     private static final Logger LOG = LoggerFactory.getLogger("org.kindling.peer.disk");
 
     /** A locked data directory whose network may not be known yet. */
-    public record Locked(DataDirectory directory, KeyPair key, String apiToken, RecentDiskReports reports) {
+    public record Locked(PeerFiles directory, KeyPair key, String apiToken, RecentDiskReports reports) {
         public Optional<NetworkSpec> network() {
             return directory.networkSpec();
         }
@@ -38,7 +33,7 @@ public record OpenDirectory(
     /** @param nodeKey the key in an encrypted {@code node.key} */
     public static Locked open(Path path, Optional<KeyPair> nodeKey) throws IOException {
         RecentDiskReports reports = new RecentDiskReports(OpenDirectory::log, InstantSource.system());
-        DataDirectory directory = DataDirectory.open(path, reports);
+        PeerFiles directory = PeerFiles.open(path, reports);
         try {
             SecureRandom random = new SecureRandom();
             return new Locked(directory, directory.nodeKey(random, nodeKey), directory.apiToken(random), reports);

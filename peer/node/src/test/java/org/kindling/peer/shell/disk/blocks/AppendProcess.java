@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.TestBlocks;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
@@ -23,7 +23,7 @@ final class AppendProcess {
     public static void main(String[] arguments) throws IOException {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Path path = Path.of(arguments[0]);
-        try (DataDirectory directory = DataDirectory.open(path, report -> out.println("report " + report.line()));
+        try (PeerFiles directory = PeerFiles.open(path, report -> out.println("report " + report.line()));
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
             List<BlockHeader> headers = store.recoveredState().headers();
             Hash tip = headers.isEmpty()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.RecordedReports;
 import org.kindling.peer.shell.disk.TestBlocks;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
@@ -93,7 +93,7 @@ final class BlockLogKillIT {
         RecordedReports reports = new RecordedReports();
         List<Transaction> promises =
                 promised.stream().map(TestBlocks::transaction).toList();
-        try (DataDirectory peer = DataDirectory.open(directory.resolve("peer"), reports);
+        try (PeerFiles peer = PeerFiles.open(directory.resolve("peer"), reports);
                 Store store = peer.store(TestBlocks.SPEC, Runnable::run)) {
             List<BlockHeader> headers = store.recoveredState().headers();
             assertThat(headers.size()).isGreaterThanOrEqualTo(promised.get(promised.size() - 1));

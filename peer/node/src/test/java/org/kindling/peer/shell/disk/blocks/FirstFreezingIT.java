@@ -21,7 +21,7 @@ import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.shell.disk.LongChain;
 import org.kindling.peer.shell.disk.RecordedReports;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -84,7 +84,7 @@ final class FirstFreezingIT {
 
     private void assertWhole(BlockHeader tip) throws IOException {
         RecordedReports reports = new RecordedReports();
-        try (DataDirectory home = DataDirectory.open(directory, reports)) {
+        try (PeerFiles home = PeerFiles.open(directory, reports)) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
                 Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());

@@ -19,7 +19,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.shell.disk.LongChain;
-import org.kindling.peer.shell.disk.store.DataDirectory;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -65,7 +65,7 @@ final class LongReplayTest {
     }
 
     private PeerView.Head open() throws IOException {
-        try (DataDirectory home = DataDirectory.open(directory, report -> {})) {
+        try (PeerFiles home = PeerFiles.open(directory, report -> {})) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
                 RecoveredState recovered = store.recoveredState();

@@ -32,7 +32,7 @@ final class MissingFilesTest {
 
     @BeforeEach
     void useDirectory() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             key = directory.nodeKey(chance).publicKey();
             token = directory.apiToken(chance);
             try (Store store = store(directory, TestBlocks.SPEC)) {
@@ -113,7 +113,7 @@ final class MissingFilesTest {
     void aMissingKeyIsNotReplacedWhileOtherFilesOfAPeerExist() throws IOException {
         Files.delete(path.resolve("node.key"));
 
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThatThrownBy(() -> directory.nodeKey(chance))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("node.key is missing although network.spec, network.spec.old, blocks.log")
@@ -128,7 +128,7 @@ final class MissingFilesTest {
             Files.delete(path.resolve(name));
         }
 
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThat(directory.nodeKey(chance).publicKey()).isNotEqualTo(key);
         }
     }
@@ -136,13 +136,13 @@ final class MissingFilesTest {
     @Test
     void aDamagedNetworkSpecIsRestoredFromItsCopy() throws IOException {
         Files.writeString(path.resolve("network.spec"), "rot");
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThat(directory.networkSpec()).contains(TestBlocks.SPEC);
             store(directory, TestBlocks.SPEC).close();
         }
         Files.delete(path.resolve("network.spec.old"));
 
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThat(directory.networkSpec()).contains(TestBlocks.SPEC);
         }
         assertThat(reports.kinds()).containsOnly(DiskReport.Kind.IGNORED);
@@ -153,7 +153,7 @@ final class MissingFilesTest {
         Files.writeString(path.resolve("network.spec"), "rot", StandardCharsets.US_ASCII);
         Files.writeString(path.resolve("network.spec.old"), "rot", StandardCharsets.US_ASCII);
 
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThat(directory.networkSpec()).isEmpty();
             assertThat(directory.whyNoNetwork())
                     .startsWith(path.resolve("network.spec") + " is damaged")
@@ -175,7 +175,7 @@ final class MissingFilesTest {
                 TestBlocks.SPEC.feePerKibMin(),
                 List.of());
 
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThatThrownBy(() -> store(directory, other)).hasMessageContaining("belongs to network");
 
             store(directory, TestBlocks.SPEC).close();
@@ -184,18 +184,18 @@ final class MissingFilesTest {
     }
 
     private void useDirectoryAgain() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThat(directory.nodeKey(chance).publicKey()).isEqualTo(key);
             directory.apiToken(chance);
             store(directory, TestBlocks.SPEC).close();
         }
     }
 
-    private DataDirectory open() throws IOException {
-        return DataDirectory.open(path, reports);
+    private PeerFiles open() throws IOException {
+        return PeerFiles.open(path, reports);
     }
 
-    private static Store store(DataDirectory directory, NetworkSpec spec) throws IOException {
+    private static Store store(PeerFiles directory, NetworkSpec spec) throws IOException {
         return directory.store(spec, Runnable::run);
     }
 }

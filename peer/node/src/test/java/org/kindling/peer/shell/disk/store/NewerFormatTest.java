@@ -49,7 +49,7 @@ final class NewerFormatTest {
 
     @BeforeEach
     void useDirectory() throws IOException {
-        try (DataDirectory directory = DataDirectory.open(path, reports)) {
+        try (PeerFiles directory = PeerFiles.open(path, reports)) {
             directory.nodeKey(new SecureRandom());
             directory.apiToken(new SecureRandom());
             try (Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
@@ -137,7 +137,7 @@ final class NewerFormatTest {
         write("blocks.log", LogHeader.BLOCKS, new byte[] {9, 1, 2, 3});
         byte[] before = Files.readAllBytes(path.resolve("blocks.log"));
 
-        try (DataDirectory directory = DataDirectory.open(path, reports)) {
+        try (PeerFiles directory = PeerFiles.open(path, reports)) {
             assertThatThrownBy(() -> directory.store(TestBlocks.SPEC, Runnable::run))
                     .isInstanceOf(NewerFormat.class)
                     .hasMessageContaining("blocks.log is intact");
@@ -165,7 +165,7 @@ final class NewerFormatTest {
                         .put(salt)
                         .array());
 
-        try (DataDirectory directory = DataDirectory.open(path, reports);
+        try (PeerFiles directory = PeerFiles.open(path, reports);
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
             assertThat(store.recoveredState().headers())
                     .isEqualTo(chain.stream().map(Block::header).toList());
@@ -181,7 +181,7 @@ final class NewerFormatTest {
     private void assertRefused(String name, String reason) throws IOException {
         Map<Path, Bytes> before = contents();
 
-        assertThatThrownBy(() -> DataDirectory.open(path, reports))
+        assertThatThrownBy(() -> PeerFiles.open(path, reports))
                 .isInstanceOf(NewerFormat.class)
                 .hasMessageStartingWith(path.resolve(name) + " " + reason)
                 .hasMessageEndingWith("nothing was changed, start the version that wrote the file");

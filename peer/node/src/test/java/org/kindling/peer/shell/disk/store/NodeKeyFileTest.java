@@ -46,7 +46,7 @@ final class NodeKeyFileTest {
         EncryptedSeed encrypted = file.encrypted().orElseThrow();
         assertThat(encrypted.open(PASSPHRASE).map(KeyPair::seed)).contains(key.seed());
         assertThat(encrypted.open("battery staple".toCharArray())).isEmpty();
-        assertThat(DataDirectory.nodeId(data)).contains(NodeId.of(key.publicKey()));
+        assertThat(PeerFiles.nodeId(data)).contains(NodeId.of(key.publicKey()));
         assertThat(opened(Optional.of(key)).seed()).isEqualTo(key.seed());
         assertThat(Files.getPosixFilePermissions(file.path())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
@@ -106,7 +106,7 @@ final class NodeKeyFileTest {
     }
 
     private KeyPair opened(Optional<KeyPair> unlocked) throws IOException {
-        try (DataDirectory directory = DataDirectory.open(data, report -> {})) {
+        try (PeerFiles directory = PeerFiles.open(data, report -> {})) {
             return directory.nodeKey(random, unlocked);
         }
     }

@@ -38,14 +38,14 @@ final class WindowsFilesTest {
         try (FileSystem disk = windows(attributes)) {
             Path data = disk.getPath("D:\\club\\my peer");
             KeyPair key;
-            try (DataDirectory directory = DataDirectory.open(data, reports)) {
+            try (PeerFiles directory = PeerFiles.open(data, reports)) {
                 key = directory.nodeKey(new SecureRandom());
                 directory.apiToken(new SecureRandom());
 
-                assertThatThrownBy(() -> DataDirectory.open(data, reports)).isInstanceOf(DirectoryLock.InUse.class);
+                assertThatThrownBy(() -> PeerFiles.open(data, reports)).isInstanceOf(DirectoryLock.InUse.class);
             }
 
-            try (DataDirectory again = DataDirectory.open(data, reports)) {
+            try (PeerFiles again = PeerFiles.open(data, reports)) {
                 assertThat(again.nodeKey(new SecureRandom()).publicKey()).isEqualTo(key.publicKey());
             }
             assertThat(reports.lines()).isEmpty();
@@ -55,7 +55,7 @@ final class WindowsFilesTest {
     @Test
     void onlyTheOwnerIsInTheAclOfADataDirectoryAndItsFiles() throws IOException {
         try (FileSystem disk = windows("acl");
-                DataDirectory directory = DataDirectory.open(disk.getPath("D:\\peer"), reports)) {
+                PeerFiles directory = PeerFiles.open(disk.getPath("D:\\peer"), reports)) {
             directory.nodeKey(new SecureRandom());
             directory.apiToken(new SecureRandom());
 

@@ -8,8 +8,8 @@ import org.kindling.files.FileFailure;
 import org.kindling.files.NodeKeyFile;
 
 /** Checks of a data directory that neither lock nor change it. */
-public final class DataDirectoryProbe {
-    private DataDirectoryProbe() {}
+public final class DirectoryProbe {
+    private DirectoryProbe() {}
 
     /** Rejects a path that is a file. */
     public static void rejectFile(Path directory) {

@@ -32,14 +32,14 @@ import org.kindling.protocol.ledger.NetworkSpec;
  *
  * <p>Used by one process at a time ({@link DirectoryLock}). Only the owner may read the files created here.
  */
-public final class DataDirectory implements Closeable {
+public final class PeerFiles implements Closeable {
     private static final String TOKEN_FILE = "api.token";
 
     private final Path directory;
     private final DirectoryLock lock;
     private final Consumer<DiskReport> reports;
 
-    private DataDirectory(Path directory, DirectoryLock lock, Consumer<DiskReport> reports) {
+    private PeerFiles(Path directory, DirectoryLock lock, Consumer<DiskReport> reports) {
         this.directory = directory;
         this.lock = lock;
         this.reports = reports;
@@ -53,12 +53,12 @@ public final class DataDirectory implements Closeable {
      * @throws IOException if another process has it, it cannot be written, or others can read it and it has unrelated
      *     files
      */
-    public static DataDirectory open(Path directory, Consumer<DiskReport> reports) throws IOException {
+    public static PeerFiles open(Path directory, Consumer<DiskReport> reports) throws IOException {
         requireUsable(directory);
         new DirectoryInventory(directory).requireNoOtherFiles();
         requireKnownFormats(directory);
         PrivateFiles.createDirectory(directory);
-        return new DataDirectory(directory, DirectoryLock.take(directory, "peer", () -> {}), reports);
+        return new PeerFiles(directory, DirectoryLock.take(directory, "peer", () -> {}), reports);
     }
 
     /**

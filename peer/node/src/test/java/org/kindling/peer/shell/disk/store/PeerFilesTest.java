@@ -44,7 +44,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
 
-final class DataDirectoryTest {
+final class PeerFilesTest {
     private final SecureRandom chance = new SecureRandom();
     private final RecordedReports reports = new RecordedReports();
 
@@ -55,14 +55,14 @@ final class DataDirectoryTest {
     void aPeerKeepsItsKeyItsTokenAndItsNetwork() throws IOException {
         PublicKey key;
         String token;
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThat(directory.networkSpec()).isEmpty();
             key = directory.nodeKey(chance).publicKey();
             token = directory.apiToken(chance);
             store(directory, TestBlocks.SPEC).close();
         }
 
-        try (DataDirectory again = open()) {
+        try (PeerFiles again = open()) {
             assertThat(again.nodeKey(chance).publicKey()).isEqualTo(key);
             assertThat(again.apiToken(chance)).isEqualTo(token).matches("[0-9a-f]{64}");
             assertThat(again.networkSpec()).contains(TestBlocks.SPEC);
@@ -73,7 +73,7 @@ final class DataDirectoryTest {
     @Test
     void theNodeKeyMayBeALinkToAProvidedFile(@TempDir Path provided) throws IOException {
         PublicKey key;
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             key = directory.nodeKey(chance).publicKey();
         }
         Path secret = provided.resolve("node.key");
@@ -81,7 +81,7 @@ final class DataDirectoryTest {
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("r--------"));
         Files.createSymbolicLink(path().resolve("node.key"), secret);
 
-        try (DataDirectory again = open()) {
+        try (PeerFiles again = open()) {
             assertThat(again.nodeKey(chance).publicKey()).isEqualTo(key);
         }
     }
@@ -91,7 +91,7 @@ final class DataDirectoryTest {
         List<Block> chain = TestBlocks.chain(3, 2);
         Transaction own = TestBlocks.transaction(77);
         SavedAddressBook book = book(remembered(true), remembered(false));
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState()).isEqualTo(RecoveredState.nothing());
             store.persistAll(List.of(
@@ -101,7 +101,7 @@ final class DataDirectoryTest {
             assertThat(store.archive().block(chain.get(2).id())).contains(chain.get(2));
         }
 
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState())
                     .isEqualTo(new RecoveredState(
@@ -120,7 +120,7 @@ final class DataDirectoryTest {
         Transaction used = TestBlocks.transaction(1);
         Transaction waiting = TestBlocks.transaction(2);
         List<Transaction> afterOne;
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(used), new StoredEntry.OwnTransaction(waiting)));
             store.persist(List.of(usedUpTo(used, 1_000)));
@@ -130,7 +130,7 @@ final class DataDirectoryTest {
         }
 
         assertThat(afterOne).containsExactly(used, waiting);
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState().ownTransactions()).containsExactly(waiting);
         }
@@ -147,7 +147,7 @@ final class DataDirectoryTest {
             state = state.with(transaction.sender(), new Account(Amount.of(1), count));
         }
         List<Transaction> open = List.of(TestBlocks.transaction(count), TestBlocks.transaction(count + 1));
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(used);
             store.persist(List.of(snapshot(state, 1_000)));
@@ -157,7 +157,7 @@ final class DataDirectoryTest {
             }
         }
 
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState().ownTransactions()).containsExactlyElementsOf(open);
         }
@@ -167,7 +167,7 @@ final class DataDirectoryTest {
     void aTransactionIsRemovedLongAfterItsExpiry() throws IOException {
         Transaction own = TestBlocks.transaction(1);
         long expiry = own.body().expiry().value();
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(own)));
             store.persist(List.of(snapshot(StateTrie.EMPTY, expiry + 1)));
@@ -175,7 +175,7 @@ final class DataDirectoryTest {
             store.persist(List.of(snapshot(StateTrie.EMPTY, expiry + 1_001)));
         }
 
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             assertThat(store.recoveredState()).isEqualTo(RecoveredState.nothing());
         }
@@ -196,7 +196,7 @@ final class DataDirectoryTest {
     @Test
     void aTransactionStaysWhileTheSnapshotsThatSettleItAreNotFinal() throws IOException {
         Transaction own = TestBlocks.transaction(1);
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(own)));
             for (long height = 1_000; height <= 5_000; height += 1_000) {
@@ -218,13 +218,13 @@ final class DataDirectoryTest {
         Transaction own = TestBlocks.transaction(1);
         DroppedTransaction dropped = new DroppedTransaction(
                 own.id(), new DropReason(Fault.BALANCE_TOO_LOW, 1, own.body().expiry()));
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(own), new StoredEntry.Dropped(List.of(dropped))));
             store.persist(List.of(snapshot(StateTrie.EMPTY, 1)));
         }
 
-        try (DataDirectory directory = open();
+        try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
             RecoveredState recovered = store.recoveredState();
             assertThat(recovered.ownTransactions()).isEmpty();
@@ -234,7 +234,7 @@ final class DataDirectoryTest {
 
     @Test
     void anOpenDirectoryCannotBeOpenedAgain() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             assertThatThrownBy(this::open)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("is in use by another peer")
@@ -247,7 +247,7 @@ final class DataDirectoryTest {
 
     @Test
     void nothingInItIsOpenToOthers() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             directory.nodeKey(chance);
             directory.apiToken(chance);
             try (Store store = store(directory, TestBlocks.SPEC)) {
@@ -279,7 +279,7 @@ final class DataDirectoryTest {
 
         open().close();
         assertThat(permissions(path())).isEqualTo("rwx------");
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             directory.nodeKey(chance);
         }
         open(path(), "rwxrwxrwx");
@@ -307,7 +307,7 @@ final class DataDirectoryTest {
 
     @Test
     void aKeyThatOthersMayReadIsRefusedAndTheFixNamed() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             directory.nodeKey(chance);
             Files.setPosixFilePermissions(path().resolve("node.key"), PosixFilePermissions.fromString("rw-r-----"));
 
@@ -319,7 +319,7 @@ final class DataDirectoryTest {
 
     @Test
     void aDamagedKeyIsNeverReplacedSilently() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             directory.nodeKey(chance);
             Files.write(path().resolve("node.key"), new byte[] {1, 2, 3});
 
@@ -338,7 +338,7 @@ final class DataDirectoryTest {
                 TestBlocks.SPEC.blockReward(),
                 TestBlocks.SPEC.feePerKibMin(),
                 List.of());
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             store(directory, TestBlocks.SPEC).close();
 
             assertThatThrownBy(() -> store(directory, other))
@@ -350,7 +350,7 @@ final class DataDirectoryTest {
 
     @Test
     void aFileThatHoldsNoTokenIsReplaced() throws IOException {
-        try (DataDirectory directory = open()) {
+        try (PeerFiles directory = open()) {
             directory.apiToken(chance);
             Files.writeString(path().resolve("api.token"), "short");
 
@@ -359,11 +359,11 @@ final class DataDirectoryTest {
         }
     }
 
-    private DataDirectory open() throws IOException {
-        return DataDirectory.open(path(), reports);
+    private PeerFiles open() throws IOException {
+        return PeerFiles.open(path(), reports);
     }
 
-    private static Store store(DataDirectory directory, NetworkSpec spec) throws IOException {
+    private static Store store(PeerFiles directory, NetworkSpec spec) throws IOException {
         return directory.store(spec, Runnable::run);
     }
 

@@ -100,7 +100,7 @@ final class PeersIT {
 
         assertThat(List.of(early, second)).extracting(CommandOutput::exitCode).containsOnly(ExitCode.REFUSED.code());
         assertThat(second.err())
-                .containsPattern("is already anchored at height [0-9]+")
+                .containsPattern("is already published at height [0-9]+")
                 .contains("--renew");
         assertThat(wanted.exitCode()).as(wanted.err()).isZero();
     }

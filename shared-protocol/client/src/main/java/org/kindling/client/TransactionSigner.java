@@ -33,7 +33,7 @@ public final class TransactionSigner {
     private final long feeMin;
 
     /** @param blockIntervalMillis 0 if it is unknown */
-    private record Rules(NetworkId network, int branch, long feePerKibMin, long blockIntervalMillis) {
+    private record Rules(NetworkId network, int rulesId, long feePerKibMin, long blockIntervalMillis) {
         Height expiry(long height, Duration validFor) {
             return Height.of(height
                     + (blockIntervalMillis <= 0
@@ -73,7 +73,7 @@ public final class TransactionSigner {
      * @param height height of the chain, or an estimate
      */
     public static TransactionSigner offline(NetworkSpec spec, KeyPair key, long nonce, long height, Duration validFor) {
-        Rules rules = new Rules(spec.id(), spec.branch(), spec.feePerKibMin().units(), spec.blockIntervalMillis());
+        Rules rules = new Rules(spec.id(), spec.rulesId(), spec.feePerKibMin().units(), spec.blockIntervalMillis());
         return new TransactionSigner(rules, key, nonce, rules.expiry(height, validFor), 0);
     }
 
@@ -114,7 +114,7 @@ public final class TransactionSigner {
     }
 
     public Transaction sign(Payload payload, Amount fee) {
-        return new TransactionBody(rules.network(), rules.branch(), key.publicKey(), nonce, fee, expiry, payload)
+        return new TransactionBody(rules.network(), rules.rulesId(), key.publicKey(), nonce, fee, expiry, payload)
                 .sign(key);
     }
 }

@@ -124,7 +124,7 @@ final class LedgerGrowth {
                         .slice(0, Address.SIZE));
         return seal.apply(new TransactionBody(
                 SPEC.id(),
-                SPEC.branch(),
+                SPEC.rulesId(),
                 PAYER.publicKey(),
                 nonce++,
                 Amount.ZERO,

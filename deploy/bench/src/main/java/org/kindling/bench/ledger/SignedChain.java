@@ -138,7 +138,7 @@ final class SignedChain {
         Address to = Address.of(accounts.get((number + 1) % ACCOUNTS).publicKey());
         return new TransactionBody(
                         spec.id(),
-                        spec.branch(),
+                        spec.rulesId(),
                         from.publicKey(),
                         number / ACCOUNTS,
                         Amount.of(1),

@@ -98,7 +98,7 @@ final class VotedChain {
             add(next(slot));
             Vote.Content content = new Vote.Content(
                     spec.id(),
-                    spec.branch(),
+                    spec.rulesId(),
                     chain.votesInBlocks().justified(),
                     chain.checkpoints().at(slot));
             votes = VALIDATORS.stream()

@@ -153,7 +153,7 @@ final class ProfileOption {
                     open.name(),
                     open.genesisTimeMillis(),
                     open.addressPrefix(),
-                    open.branch(),
+                    open.rulesId(),
                     open.rules(),
                     open.blockReward(),
                     Amount.ZERO,

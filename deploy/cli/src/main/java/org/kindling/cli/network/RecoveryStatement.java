@@ -80,7 +80,7 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
     Document document() {
         return new Document(
                 content.network(),
-                content.branch(),
+                content.rulesId(),
                 new Document.LastFinal(
                         content.lastFinal().slot().value(), content.lastFinal().block()),
                 content.absent(),

@@ -43,7 +43,7 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
      *
      * @param height of that block
      */
-    public record Where(NetworkId network, int branch, Checkpoint lastFinal, long height) {}
+    public record Where(NetworkId network, int rulesId, Checkpoint lastFinal, long height) {}
 
     /**
      * A validator.
@@ -141,7 +141,7 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
                     "this peer has received no recent vote at all, so it may be disconnected itself; ask another peer, or"
                             + " try again in a minute");
         }
-        return new Recovery.Content(where.network(), where.branch(), where.lastFinal(), absent);
+        return new Recovery.Content(where.network(), where.rulesId(), where.lastFinal(), absent);
     }
 
     /**
@@ -151,7 +151,7 @@ public record StuckNetwork(Where where, Voting.Operators operators, List<Validat
      */
     public void requireObserved(RecoveryStatement recoveryStatement, Collection<PublicKey> lost) {
         Recovery.Content content = recoveryStatement.content();
-        if (!content.network().equals(where.network()) || content.branch() != where.branch()) {
+        if (!content.network().equals(where.network()) || content.rulesId() != where.rulesId()) {
             throw refused("this statement is about another network, "
                     + content.network().hex() + "; name a peer of that one with --data or --api");
         }

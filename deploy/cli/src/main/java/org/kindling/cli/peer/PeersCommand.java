@@ -33,7 +33,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "peers",
         description = "List the links of a running peer, or manage its peers and bans.",
         mixinStandardHelpOptions = true,
-        subcommands = {PeersAddCommand.class, PeersAnchorCommand.class},
+        subcommands = {PeersAddCommand.class, PeersPublishCommand.class},
         footerHeading = "%nExamples:%n",
         footer = {"  kindling peers list --data me", "  kindling peers --data me --json"})
 public final class PeersCommand implements Runnable {

@@ -46,7 +46,7 @@ public final class Payer {
     }
 
     private static Transaction sign(NetworkSpec spec, KeyPair payer, long nonce, long fee, Payload payload) {
-        return new TransactionBody(spec.id(), spec.branch(), payer.publicKey(), nonce, Amount.of(fee), EXPIRY, payload)
+        return new TransactionBody(spec.id(), spec.rulesId(), payer.publicKey(), nonce, Amount.of(fee), EXPIRY, payload)
                 .sign(payer);
     }
 

@@ -328,7 +328,7 @@ final class ComparisonRun {
         }
         Transaction payment = new TransactionBody(
                         spec.id(),
-                        spec.branch(),
+                        spec.rulesId(),
                         key.publicKey(),
                         view.get().nextNonce(Address.of(key.publicKey())),
                         Amount.of(1),

@@ -68,7 +68,7 @@ public final class DoubleSpends {
     /** The amount differs between attempts, so that one after a failed one has other ids. */
     private Transaction payment(long nonce, KeyPair payee) {
         Payload transfer = Payload.Transfer.to(Address.of(payee.publicKey()), Amount.of(1L + pairs.size()));
-        return new TransactionBody(spec.id(), spec.branch(), payer.publicKey(), nonce, Amount.of(1), EXPIRY, transfer)
+        return new TransactionBody(spec.id(), spec.rulesId(), payer.publicKey(), nonce, Amount.of(1), EXPIRY, transfer)
                 .sign(payer);
     }
 

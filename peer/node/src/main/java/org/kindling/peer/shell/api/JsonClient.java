@@ -97,11 +97,6 @@ public final class JsonClient {
         return new IOException("interrupted while waiting for " + base, cause);
     }
 
-    /** Reads one resource with the token. */
-    public JsonNode readAsOwner(String path) throws IOException {
-        return answer(send(authorised(path).GET().build(), BodyHandlers.ofByteArray()));
-    }
-
     /** Requests a change, with the token and a JSON body. */
     public JsonNode change(String method, String path, Map<String, ?> body) throws IOException {
         return change(method, path, (Object) body);

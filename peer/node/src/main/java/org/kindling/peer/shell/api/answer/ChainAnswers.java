@@ -26,7 +26,7 @@ public final class ChainAnswers {
                 spec.id(),
                 spec.name(),
                 spec.addressPrefix(),
-                spec.branch(),
+                spec.rulesId(),
                 spec.blockReward().units(),
                 spec.feePerKibMin().units(),
                 Optional.of(spec.blockIntervalMillis()),

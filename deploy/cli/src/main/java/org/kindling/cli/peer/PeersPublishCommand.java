@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  kindling peers publish --data me --wallet alice.wallet")
-final class PeersAnchorCommand implements Runnable {
+final class PeersPublishCommand implements Runnable {
     @Mixin
     private Printer printer;
 
@@ -83,7 +83,7 @@ final class PeersAnchorCommand implements Runnable {
     private PeerRecord unpublishedRecord(PeerClient client, KeyPair key) throws IOException {
         PeerRecord record = record(client);
         String owner = Address.of(key.publicKey()).text(client.network().addressPrefix());
-        Optional<String> existing = isAgain ? Optional.empty() : AnchoredRecords.by(client, owner, record.nodeId());
+        Optional<String> existing = isAgain ? Optional.empty() : PublishedRecords.by(client, owner, record.nodeId());
         if (existing.isPresent()) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
@@ -109,11 +109,11 @@ final class PeersAnchorCommand implements Runnable {
         }
     }
 
-    /** Finds peer records that a wallet has already anchored in the ledger, or that wait for a block. */
-    private static final class AnchoredRecords {
+    /** Finds peer records that a wallet has already published in the ledger, or that wait for a block. */
+    private static final class PublishedRecords {
         private static final int TRANSACTIONS_MAX = 100;
 
-        private AnchoredRecords() {}
+        private PublishedRecords() {}
 
         /**
          * Describes where the newest such record is; empty if there is none among the last 100 transactions.
@@ -143,7 +143,7 @@ final class PeersAnchorCommand implements Runnable {
                 if (paidFor.flatMap(TransactionAnswer::transaction)
                         .filter(found -> isOf(found, node))
                         .isPresent()) {
-                    return Optional.of("is already anchored at height " + line.height());
+                    return Optional.of("is already published at height " + line.height());
                 }
             }
             return Optional.empty();

@@ -65,6 +65,7 @@ final class DemoIT {
 
     @Test
     @Tag("processes")
+    @Tag("alone")
     void fiftyPeersRunOnASmallMachine() throws Exception {
         Kindling.Said said = Kindling.run(directory, "demo", "--peers", "50", "--json");
 

@@ -183,7 +183,7 @@ final class PeerIT {
 
             assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.NOT_READY.code());
             assertThat(said.err()).contains("another peer");
-            assertThat(sent.get()).contains("/v1/network").doesNotContain("Authorization");
+            assertThat(sent.get()).contains("/v1/status").doesNotContain("Authorization");
         } finally {
             otherPeer.stop(0);
         }

@@ -64,6 +64,11 @@ public record ApiRoute<Q, A>(
         return new ApiRoute<>(method, path, query, request, answer, mediaType, true);
     }
 
+    /** The same route, for a client that reads only some fields of the answer. */
+    public <P extends Record> ApiRoute<Q, P> readAs(Class<P> part) {
+        return new ApiRoute<>(method, path, query, request, part, mediaType, needsToken);
+    }
+
     /** @param values of the parameters in the path, in their order; hashes and keys in hex */
     public Target<Q, A> at(String... values) {
         StringBuilder uri = new StringBuilder();

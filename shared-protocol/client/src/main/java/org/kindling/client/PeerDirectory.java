@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
 import org.kindling.client.http.RouteClient.Location;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.files.FileFailure;
@@ -18,6 +19,9 @@ import org.kindling.protocol.identity.NodeId;
 public record PeerDirectory(Path path) {
     public static final String URL_FILE = "api.url";
     public static final String TOKEN_FILE = "api.token";
+
+    /** The part of the status that says which peer answers. */
+    private record Identity(NodeId node) {}
 
     /** Empty if no peer has run in this directory. */
     public Optional<NodeId> nodeId() {
@@ -38,7 +42,9 @@ public record PeerDirectory(Path path) {
         String token = read(TOKEN_FILE).toLowerCase(Locale.ROOT);
         NodeId answering;
         try {
-            answering = PeerClient.of(url).status().node();
+            answering = PeerClient.of(url)
+                    .call(PeerRoutes.STATUS.readAs(Identity.class).at())
+                    .node();
         } catch (IOException e) {
             throw unsent(String.valueOf(e.getMessage()), e instanceof UnreachableException ? e.getCause() : e);
         }

@@ -206,7 +206,9 @@ final class PackagesIT {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
 
-        assertThat(machine.waitFor()).as(() -> read(directory.resolve("page.log"))).isZero();
+        assertThat(machine.waitFor())
+                .as(() -> read(directory.resolve("page.log")))
+                .isZero();
     }
 
     /**

@@ -189,6 +189,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(5)
+    @Tag("processes")
     void clockSkewCostsNoSlot(long seed) {
         ScenarioAssert.passes(new ClocksApart(), seed, 7);
     }

@@ -14,6 +14,7 @@ import org.kindling.bench.Rounding;
 import org.kindling.bench.ServerUse;
 import org.kindling.bench.cpu.SignatureBench;
 import org.kindling.localnet.process.Await;
+import org.kindling.localnet.process.NotReady;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
@@ -136,7 +137,8 @@ public final class SyncBench {
                 "the index of the serving peer",
                 TIMEOUT,
                 () -> Await.result(server.askIndex(Index::height), "the index does not answer")
-                        .equals(tip));
+                        .equals(tip),
+                NotReady::new);
     }
 
     /** Waits for the event that the peer has reached the tip, rather than polling. */

@@ -15,6 +15,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.WalletException;
 import org.kindling.files.FileFailure;
+import org.kindling.localnet.process.NotReady;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.spec.InvalidSpec;
 import picocli.CommandLine;
@@ -122,6 +123,10 @@ public final class Failures {
                     "an argument or setting is not a file name on this system (" + invalid.getReason()
                             + "); correct it",
                     invalid));
+        }
+        if (thrown instanceof NotReady) {
+            return Optional.of(new CommandFailed(ExitCode.NOT_READY, String.valueOf(thrown.getMessage()), thrown)
+                    .because("timed-out"));
         }
         if (thrown instanceof InvalidSpec) {
             return Optional.of(new CommandFailed(ExitCode.USAGE, String.valueOf(thrown.getMessage()), thrown));

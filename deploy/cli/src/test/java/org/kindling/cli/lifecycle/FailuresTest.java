@@ -18,6 +18,8 @@ import org.kindling.cli.CannedResponses;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Main;
 import org.kindling.cli.settings.Settings;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.localnet.process.NotReady;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,6 +33,18 @@ final class FailuresTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void aPeerThatIsNotReadyInTimeHasTheExitCodeOfATimeout() {
+        StringWriter err = new StringWriter();
+        kindling.setErr(new PrintWriter(err, true));
+        NotReady failure = new NotReady("timed out waiting for the index");
+
+        int exitCode = Failures.ofCommand(failure, kindling, kindling.parseArgs("version"));
+
+        assertThat(exitCode).isEqualTo(ExitCode.NOT_READY.code());
+        assertThat(err.toString()).contains("waiting for the index");
+    }
 
     @ParameterizedTest
     @ValueSource(

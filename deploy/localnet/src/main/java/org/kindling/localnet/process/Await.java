@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.kindling.files.FileFailure;
 
 /** Blocks until a Vert.x future completes, or a condition holds. */
@@ -23,14 +24,20 @@ public final class Await {
      * @throws StartFailed after the timeout
      */
     public static void until(String what, Duration timeout, BooleanSupplier condition) {
+        until(what, timeout, condition, StartFailed::new);
+    }
+
+    /** As {@link #until(String, Duration, BooleanSupplier)}, and makes another exception from the message. */
+    public static void until(
+            String what, Duration timeout, BooleanSupplier condition, Function<String, RuntimeException> failure) {
         long start = System.nanoTime();
         Stopper interruption = new Stopper();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start > timeout.toNanos()) {
-                throw new StartFailed("timed out after " + timeout.toSeconds() + " s waiting for " + what);
+                throw failure.apply("timed out after " + timeout.toSeconds() + " s waiting for " + what);
             }
             if (interruption.pause(POLL_MILLIS)) {
-                throw new StartFailed("interrupted while waiting for " + what);
+                throw failure.apply("interrupted while waiting for " + what);
             }
         }
     }

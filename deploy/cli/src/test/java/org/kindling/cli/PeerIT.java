@@ -25,6 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -183,7 +187,7 @@ final class PeerIT {
 
             assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.NOT_READY.code());
             assertThat(said.err()).contains("another peer");
-            assertThat(sent.get()).contains("/v1/status").doesNotContain("Authorization");
+            assertThat(sent.get()).contains("/v1/network").doesNotContain("Authorization");
         } finally {
             otherPeer.stop(0);
         }
@@ -195,10 +199,14 @@ final class PeerIT {
         server.createContext("/", exchange -> {
             String heads = String.join(" ", exchange.getRequestHeaders().keySet());
             sent.updateAndGet(before -> before + exchange.getRequestURI() + " " + heads + "\n");
-            byte[] answer = ("{\"id\":\"" + "0".repeat(64)
-                            + "\",\"addressPrefix\":\"vi\",\"branch\":0,\"feePerKibMin\":1,\"nextNonce\":0,\"height\":0,\"node\":\""
-                            + "0".repeat(40) + "\"}")
-                    .getBytes(StandardCharsets.UTF_8);
+            String path = exchange.getRequestURI().getPath();
+            String json = switch (path) {
+                case "/v1/status" -> SampleJson.text("{'node':'" + "0".repeat(40) + "'}", StatusAnswer.class);
+                case "/v1/network" -> SampleJson.text("{'addressPrefix':'vi','feePerKibMin':1}", NetworkAnswer.class);
+                case "/v1/head" -> SampleJson.text("{}", HeadAnswer.class);
+                default -> SampleJson.text("{}", AccountAnswer.class);
+            };
+            byte[] answer = json.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             try (OutputStream body = exchange.getResponseBody()) {
                 body.write(answer);

@@ -1,5 +1,6 @@
 package org.kindling.peer.core.rules;
 
+import org.kindling.protocol.ledger.Slot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -72,7 +73,15 @@ public final class RuleHandler {
     /** The highest version of an applied block. */
     private int versionInUse;
 
+    /**
+     * While it is set, proposals do not change. Rationale: this peer never gets the block with the upgrade, so a later
+     * approval would look like a withdrawal; it would sign again, and with a leak finalise a chain of its own.
+     */
     private boolean isTurnedAway;
+
+    /** The slot of the head when it was turned away; a later final checkpoint shows that the rules have not changed. */
+    private Slot turnedAwayAt = Slot.GENESIS;
+
     private int versionNeeded;
 
     /** @param saved from the disk, so their signatures were verified */
@@ -122,7 +131,7 @@ public final class RuleHandler {
     private Optional<Fault> merge(RuleChange change, boolean isVerified) {
         RuleChange.Content content = change.content();
         LedgerState state = chain.ledgerState();
-        if (!rules.isOurs(content) || content.sequence() < active().sequence()) {
+        if (isTurnedAway || !rules.isOurs(content) || content.sequence() < active().sequence()) {
             return Optional.empty();
         }
         for (RuleChange.Approval approval : change.approvals()) {
@@ -317,7 +326,10 @@ public final class RuleHandler {
     /** A link has ended with a Goodbye. */
     public void onGoodbye(Fault reason) {
         review();
-        isTurnedAway |= reason == Fault.WRONG_VERSION && unknownVersion() > 0;
+        if (!isTurnedAway && reason == Fault.WRONG_VERSION && unknownVersion() > 0) {
+            isTurnedAway = true;
+            turnedAwayAt = chain.votesInBlocks().slot();
+        }
     }
 
     /** The latest version that the network has decided on and this peer does not know; 0 if there is none. */
@@ -353,7 +365,8 @@ public final class RuleHandler {
 
     public void wake(long nowMillis, boolean canWrite) {
         review();
-        int needed = isTurnedAway ? unknownVersion() : 0;
+        boolean goesOn = chain.votesInBlocks().finalised().slot().isAfter(turnedAwayAt);
+        int needed = isTurnedAway && !goesOn ? unknownVersion() : 0;
         if (needed > versionNeeded) {
             out.report(new RuleFact.UpdateNeeded(needed));
         }

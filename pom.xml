@@ -24,6 +24,7 @@
     <module>shared-protocol/api</module>
     <module>shared-protocol/client</module>
     <module>shared-protocol/http</module>
+    <module>shared-protocol/web</module>
     <module>tracker</module>
     <module>peer/core</module>
     <module>peer/node</module>
@@ -169,6 +170,11 @@
       <dependency>
         <groupId>org.kindling</groupId>
         <artifactId>kindling-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-web</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>org.kindling</groupId>
+      <artifactId>kindling-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
       <artifactId>kindling-tracker</artifactId>
     </dependency>
     <dependency>

@@ -43,6 +43,12 @@ final class FirstStart {
             description = "Link directly to other peers behind routers (default: on).")
     private @Nullable Boolean isPunching;
 
+    @Option(
+            names = "--public-listen",
+            paramLabel = "HOST:PORT",
+            description = "Serve the wallet for phones at this address, such as 0.0.0.0:8080 (default: off).")
+    private @Nullable String publicListen;
+
     @Option(names = "--lan", description = "Find peers in the local network, and be found there.")
     private boolean isLan;
 
@@ -51,6 +57,10 @@ final class FirstStart {
 
     Path directory() {
         return directory.directory();
+    }
+
+    boolean servesWallets() {
+        return publicListen != null;
     }
 
     boolean hasAddress() {
@@ -77,6 +87,9 @@ final class FirstStart {
         }
         if (isPunching != null) {
             line.add(isPunching ? "--punch" : "--no-punch");
+        }
+        if (publicListen != null) {
+            line.add("--public-listen=" + publicListen);
         }
         if (isLan) {
             line.add("--lan");

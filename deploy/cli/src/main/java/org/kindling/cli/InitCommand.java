@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.network.UnitOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling init club",
+            "  kindling init club --unit EUR --public-listen 0.0.0.0:8080     for members with phones",
             "  kindling init club --tracker http://club.example:7070      for members at home; see 'kindling host'",
             "",
             "Later starts need only: kindling peer"
@@ -52,6 +54,9 @@ final class InitCommand implements Callable<Integer> {
     @Mixin
     private FirstStart start;
 
+    @Mixin
+    private UnitOption unit;
+
     @Override
     public Integer call() {
         Path keys = out == null ? Path.of(name) : out;
@@ -69,6 +74,7 @@ final class InitCommand implements Callable<Integer> {
                     "--vote-reward=0",
                     "--out=" + keys));
             create.addAll(trackerOptions);
+            create.addAll(unit.arguments(/* defaultDecimals= */ 2));
             create.addAll(List.of("--", name));
             int exitCode = start.runQuietly(create);
             if (exitCode != ExitCode.OK.code()) {
@@ -113,8 +119,8 @@ final class InitCommand implements Callable<Integer> {
                 "",
                 "The network '" + name + "' runs while this command does. Next, in another terminal:",
                 "  invite a member    kindling invite create --admin-key " + founder + " --name NAME"
-                        + start.dataOption(),
-                "  pay a member       kindling wallet send " + founder + " --to ADDRESS=25 --wait final"
+                        + (start.servesWallets() ? " --wallet --qr" : "") + start.dataOption(),
+                "  pay a member       kindling wallet send " + founder + " --to NAME=25 --wait final"
                         + start.dataOption(),
                 "  share the work     kindling member promote NAME --role validator --admin-key " + founder
                         + start.dataOption(),

@@ -23,6 +23,9 @@ import org.kindling.cli.peer.DoctorCommand;
 import org.kindling.cli.peer.PeerCommand;
 import org.kindling.cli.peer.PeersCommand;
 import org.kindling.cli.peer.StatusCommand;
+import org.kindling.cli.proof.ProveCommand;
+import org.kindling.cli.proof.VerifyCommand;
+import org.kindling.cli.proof.WatchCommand;
 import org.kindling.cli.tracker.TrackerCommand;
 import org.kindling.cli.wallet.TxCommand;
 import org.kindling.cli.wallet.WalletCommand;
@@ -46,6 +49,9 @@ enum TopCommand {
     PEERS,
     BLOCK,
     TX,
+    WATCH,
+    PROVE,
+    VERIFY,
     CAPSULE,
     INVITE,
     MEMBER,
@@ -99,6 +105,9 @@ enum TopCommand {
             case PEERS -> PeersCommand.class;
             case BLOCK -> BlockCommand.class;
             case TX -> TxCommand.class;
+            case WATCH -> WatchCommand.class;
+            case PROVE -> ProveCommand.class;
+            case VERIFY -> VerifyCommand.class;
             case CAPSULE -> CapsuleCommand.class;
             case INVITE -> InviteCommand.class;
             case MEMBER -> MemberCommand.class;
@@ -122,7 +131,7 @@ enum TopCommand {
     /** Whether it only sends requests to the API of a peer. */
     boolean isClient() {
         return switch (this) {
-            case STOP, WALLET, STATUS, PEERS, BLOCK, TX, INVITE, MEMBER -> true;
+            case STOP, WALLET, STATUS, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
             case INIT, JOIN -> false;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;

@@ -130,8 +130,15 @@ final class ProcessClub {
             case LOSE_DISK -> with(step.target(replaceable()), this::loseDisk);
             case RESTORE_BACKUP -> with(step.target(replaceable()), this::restore);
             case HEAL -> heal();
-            case CHANGE_RULES, RECOVER, MAKE_VALIDATOR_ADMIN, USE_TREASURY, RENEW_SECRET, SET_CLOCK, SPLIT, CUT_OFF ->
-                false;
+            case CHANGE_RULES,
+                    RECOVER,
+                    MAKE_VALIDATOR_ADMIN,
+                    USE_TREASURY,
+                    RENEW_SECRET,
+                    RENAME,
+                    SET_CLOCK,
+                    SPLIT,
+                    CUT_OFF -> false;
         };
     }
 

@@ -47,6 +47,7 @@ final class ArchitectureTest {
     private static final String API = "org.kindling.api..";
     private static final String CLIENT = "org.kindling.client..";
     private static final String FILES = "org.kindling.files..";
+    private static final String WEB = "org.kindling.web..";
     private static final String HTTP = "org.kindling.http..";
     private static final String LOCALNET = "org.kindling.localnet..";
     private static final String BENCH = "org.kindling.bench..";
@@ -109,10 +110,11 @@ final class ArchitectureTest {
         check(knowsOnly(PROTOCOL));
         check(knowsOnly(API, PROTOCOL));
         check(knowsOnly(FILES, PROTOCOL));
+        check(knowsOnly(WEB, PROTOCOL));
         check(knowsOnly(CLIENT, PROTOCOL, API, FILES));
         check(knowsOnly(HTTP, PROTOCOL, "org.kindling.tracker.gate"));
         check(knowsOnly(TRACKER, PROTOCOL, API, HTTP));
-        check(knowsOnly(SHELL, PROTOCOL, API, CLIENT, FILES, HTTP, TRACKER, BOUNDARY, CORE));
+        check(knowsOnly(SHELL, PROTOCOL, API, CLIENT, FILES, HTTP, WEB, TRACKER, BOUNDARY, CORE));
         check(knowsOnly(LAB, PROTOCOL, DIRECTORY, BOUNDARY, CORE));
         check(knowsOnly(LOCALNET, PROTOCOL, API, CLIENT, FILES, HTTP, TRACKER, PEER));
         check(knowsOnly(BENCH, PROTOCOL, API, CLIENT, FILES, TRACKER, PEER, LOCALNET));

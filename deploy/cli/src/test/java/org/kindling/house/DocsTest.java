@@ -31,8 +31,13 @@ final class DocsTest {
             Pattern.compile("`((?:[a-z]+[./])*)([A-Z][a-z]\\w*)(?:[.#](\\w+))?(?:\\(\\))?`");
 
     /** Names that look like classes, but are options of the JVM, classes of the JDK or protobuf messages. */
-    private static final Set<String> OTHER_NAMES =
-            Set.of("UseSerialGC", "TrimNativeHeapInterval", "VarHandle", "EnvelopeMessage", "TrackerHeadMessage");
+    private static final Set<String> OTHER_NAMES = Set.of(
+            "UseSerialGC",
+            "TrimNativeHeapInterval",
+            "VarHandle",
+            "EnvelopeMessage",
+            "TrackerHeadMessage",
+            "KindlingError");
 
     private static final List<SourceFile> TREE = SourceTree.read();
 

@@ -40,6 +40,9 @@ import org.kindling.api.status.ProbeAnswer;
 import org.kindling.api.status.ProposalRequest;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
+import org.kindling.api.wallet.FinalEvent;
+import org.kindling.api.wallet.NotarisationsAnswer;
+import org.kindling.api.wallet.WalletsAnswer;
 
 /** The routes of a peer's API. A peer of an earlier release answers 404 or 405 on those that it lacks. */
 public final class PeerRoutes {
@@ -131,6 +134,20 @@ public final class PeerRoutes {
     /** Server-sent events; the answer type is that of each event's data. */
     public static final ApiRoute<Void, PeerEvent> EVENTS =
             get("/v1/events", PeerEvent.class, "event").answering("text/event-stream");
+
+    /** Server-sent events of final transactions, which continue after a cursor. */
+    public static final ApiRoute<Void, FinalEvent> FINAL_EVENTS = get(
+                    "/v1/events/final", FinalEvent.class, "address", "kind", "after")
+            .answering("text/event-stream");
+
+    /** An encoded {@link org.kindling.protocol.proof.LedgerProof}. */
+    public static final ApiRoute<Void, byte[]> PROOF = get(
+                    "/v1/proof", byte[].class, "accounts", "transactions", "since", "electorate")
+            .answering("application/octet-stream");
+
+    public static final ApiRoute<Void, NotarisationsAnswer> NOTARISATIONS =
+            get("/v1/notarisations/{hash}", NotarisationsAnswer.class);
+    public static final ApiRoute<Void, WalletsAnswer> WALLETS = get("/v1/wallets", WalletsAnswer.class);
 
     public static final ApiRoute<Void, ProbeAnswer> LIVE = get("/livez", ProbeAnswer.class);
 

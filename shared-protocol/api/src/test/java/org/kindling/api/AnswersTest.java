@@ -11,6 +11,7 @@ import org.kindling.api.event.PeerEvent;
 import org.kindling.api.json.Json;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.wallet.NotarisationsAnswer;
 import org.kindling.protocol.crypto.Hash;
 
 final class AnswersTest {
@@ -28,8 +29,8 @@ final class AnswersTest {
                 Object read = Json.read(Json.writePretty(value), type);
 
                 assertThat(Json.write(read)).as("%s, seed %s", type, SEED).isEqualTo(text);
-                // Its parts share fields, to which random values give different contents.
-                if (type != TransactionAnswer.class) {
+                // The parts of a transaction share fields, to which random values give different contents.
+                if (type != TransactionAnswer.class && type != NotarisationsAnswer.class) {
                     assertThat(read).as("seed %s", SEED).isEqualTo(value);
                 }
             }

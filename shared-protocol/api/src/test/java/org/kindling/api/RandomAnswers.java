@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
@@ -67,6 +68,7 @@ record RandomAnswers(Random random) {
             case "Hash" -> new Hash(bytes(Hash.SIZE));
             case "PublicKey" -> new PublicKey(bytes(PublicKey.SIZE));
             case "NodeId" -> new NodeId(bytes(NodeId.SIZE));
+            case "Unit" -> new Unit(random.nextBoolean() ? "" : "€", random.nextInt(Unit.DECIMALS_MAX + 1));
             default -> record(type);
         };
     }

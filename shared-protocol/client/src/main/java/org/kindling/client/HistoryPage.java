@@ -119,6 +119,7 @@ public record HistoryPage(Answer<HistoryAnswer> answer, Optional<HistoryQuery> n
                 line.from(),
                 line.reference(),
                 line.payment(),
-                line.to());
+                line.to(),
+                line.notarised());
     }
 }

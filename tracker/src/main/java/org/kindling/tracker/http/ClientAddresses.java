@@ -1,6 +1,5 @@
 package org.kindling.tracker.http;
 
-import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
@@ -100,33 +99,7 @@ final class ClientAddresses {
     }
 
     private Optional<SeenHost> find(HttpServerRequest request) {
-        SeenHost sender = new SeenHost(connections.seen(request.connection()));
-        MultiMap headers = request.headers();
-        if (!proxies.contains(sender.ip())) {
-            return Optional.of(sender);
-        }
-        List<String> old = ForwardedFor.old(headers);
-        return ForwardedFor.standard(headers).flatMap(standard -> {
-            SeenHost client = follow(sender, standard.isEmpty() ? old : standard);
-            boolean isAgreed = old.isEmpty() || standard.isEmpty() || client.equals(follow(sender, old));
-            return isAgreed ? Optional.of(client) : Optional.empty();
-        });
-    }
-
-    /**
-     * Goes back from the sender as long as the addresses belong to trusted proxies. A loopback address is that of the
-     * machine which names it, so another machine's is not taken for one of this machine.
-     */
-    private SeenHost follow(SeenHost sender, List<String> hops) {
-        SeenHost client = sender;
-        for (int i = hops.size() - 1; i >= 0 && proxies.contains(client.ip()); i--) {
-            Optional<IpAddress> hop = ForwardedFor.address(hops.get(i));
-            if (hop.isEmpty() || (hop.get().isLoopback() && !client.isLoopback())) {
-                return client;
-            }
-            client = new SeenHost(hop.get());
-        }
-        return client;
+        return ForwardedFor.client(new SeenHost(connections.seen(request.connection())), request.headers(), proxies);
     }
 
     /** Counts an announce of a BitTorrent client. */

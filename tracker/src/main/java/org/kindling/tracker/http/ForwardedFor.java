@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.tracker.directory.SeenHost;
+import org.kindling.tracker.front.TrustedProxies;
 
 /**
  * The addresses that the proxies on the way of a request have added to its headers, in the order of the way: first what
  * the client sent itself, last what the nearest proxy added. Empty list elements are skipped (RFC 9110 §5.6.1.2).
  */
-final class ForwardedFor {
+public final class ForwardedFor {
     private static final String OLD_HEADER = "X-Forwarded-For";
     private static final String HEADER = "Forwarded";
 
@@ -89,5 +91,34 @@ final class ForwardedFor {
             }
         }
         return Optional.empty();
+    }
+
+    /** The client of a request, as far as trusted proxies name it; empty if their headers are unclear. */
+    public static Optional<SeenHost> client(SeenHost sender, MultiMap headers, TrustedProxies proxies) {
+        if (!proxies.contains(sender.ip())) {
+            return Optional.of(sender);
+        }
+        List<String> old = old(headers);
+        return standard(headers).flatMap(standard -> {
+            SeenHost client = follow(sender, standard.isEmpty() ? old : standard, proxies);
+            boolean isAgreed = old.isEmpty() || standard.isEmpty() || client.equals(follow(sender, old, proxies));
+            return isAgreed ? Optional.of(client) : Optional.empty();
+        });
+    }
+
+    /**
+     * Goes back from the sender as long as the addresses belong to trusted proxies. A loopback address is that of the
+     * machine which names it, so another machine's is not taken for one of this machine.
+     */
+    private static SeenHost follow(SeenHost sender, List<String> hops, TrustedProxies proxies) {
+        SeenHost client = sender;
+        for (int i = hops.size() - 1; i >= 0 && proxies.contains(client.ip()); i--) {
+            Optional<IpAddress> hop = address(hops.get(i));
+            if (hop.isEmpty() || (hop.get().isLoopback() && !client.isLoopback())) {
+                return client;
+            }
+            client = new SeenHost(hop.get());
+        }
+        return client;
     }
 }

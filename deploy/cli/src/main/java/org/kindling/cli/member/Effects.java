@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.peer.boundary.Forecast;

@@ -12,7 +12,10 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.json.JsonInline;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.cli.member.invitation.InvitationRecords;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WalletLinks;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
@@ -37,12 +40,21 @@ final class InvitationOutput {
             description = "Write the invitation to this new file instead, readable by its owner only.")
     private @Nullable Path save;
 
+    @Option(
+            names = "--wallet",
+            description = "Print it as a link for a phone, whose wallet then becomes the member; it starts no peer.")
+    private boolean isForWallet;
+
     private record Result(
             @JsonInline MembersAnswer.Invitation invitation,
             String capsule,
             int missingApprovals,
             long secondsLeft,
             Optional<Answer<ForecastAnswer>> forecast) {}
+
+    boolean isForWallet() {
+        return isForWallet;
+    }
 
     /** Rejects an impossible combination before anything is signed. */
     void check(Printer printer) {
@@ -66,7 +78,15 @@ final class InvitationOutput {
         Optional<Prediction> prediction = content.role().includes(MemberRole.VALIDATOR)
                 ? Prediction.ask(peer, content.invitation(), Optional.of(content.role()))
                 : Optional.empty();
-        String text = capsule.text();
+        if (isForWallet && content.role().includes(MemberRole.VALIDATOR)) {
+            throw new CommandFailed(ExitCode.USAGE, "a phone cannot be a validator; leave out --wallet or --role");
+        }
+        boolean isLink = isForWallet && missing == 0;
+        String text = isLink
+                ? WalletLinks.of(peer, printer)
+                        .with(capsule.invitation().orElseThrow())
+                        .text()
+                : capsule.text();
         if (save != null) {
             NewFile.write(save, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
         }
@@ -99,10 +119,12 @@ final class InvitationOutput {
         }
         printer.message(
                 missing == 0
-                        ? "to join with it: kindling join " + named
+                        ? (isLink
+                                ? "to join with it: open it in the browser of the phone"
+                                : "to join with it: kindling join " + named)
                         : "not valid yet: " + Count.of(missing, "more administrator")
                                 + " must approve it with: kindling invite approve " + named
-                                + " --admin-key FILE --data DIR");
+                                + " --admin-key FILE --data DIR" + (isForWallet ? " --wallet" : ""));
     }
 
     private static void record(KnownInvitation invitation, InvitationRecords records, Printer printer) {

@@ -1,6 +1,7 @@
 package org.kindling.cli.member;
 
 import java.util.List;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;

@@ -47,6 +47,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling invite create --data me --admin-key club/founder.wallet --name Anna",
+            "  kindling invite create --data me --admin-key club/founder.wallet --name Ben --wallet --qr",
             "  kindling invite create --data me --admin-key club/founder.wallet --uses 30 --expires 1h --qr",
             "  kindling invite create --data me --admin-key club/founder.wallet --role validator",
             "",
@@ -124,8 +125,8 @@ final class InviteCreateCommand implements Runnable {
                         () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));
         CapsuleAnswer answer = peer.read(PeerRoutes.CAPSULE);
         Capsule plain = capsule(answer.capsule());
-        Optional<String> warning = CapsuleAdvice.warning(plain, peer);
-        if (CapsuleAdvice.leadsNowhere(plain) && !isForced) {
+        Optional<String> warning = output.isForWallet() ? Optional.empty() : CapsuleAdvice.warning(plain, peer);
+        if (CapsuleAdvice.leadsNowhere(plain) && !isForced && !output.isForWallet()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             warning.orElseThrow() + "; nothing was signed. --force creates it for a holder who has"

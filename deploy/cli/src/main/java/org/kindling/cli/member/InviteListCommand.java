@@ -3,6 +3,7 @@ package org.kindling.cli.member;
 import java.util.List;
 import org.kindling.api.json.JsonInline;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
             MemberRevokeCommand.class,
             MemberApproveCommand.class,
             MemberRecoverCommand.class,
+            MemberRenameCommand.class,
             MemberRenewSecretCommand.class
         },
         footerHeading = "%nExample:%n",

@@ -7,6 +7,7 @@ import java.util.List;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MemberAnswer.Presence;
 import org.kindling.api.member.RoleName;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
@@ -59,10 +60,11 @@ final class MemberListCommand implements Runnable {
                         origin(member),
                         seen(member),
                         machine(roster, member),
+                        member.balance().map(roster.unit()::text).orElse("-"),
                         roster.address(key)));
             }
         }
-        printer.table(List.of("key", "role", "name", "origin", "last seen", "peer", "address"), rows);
+        printer.table(List.of("key", "role", "name", "origin", "last seen", "peer", "balance", "address"), rows);
         for (Roster.Waiting decision : roster.waiting()) {
             printer.message("waits for a block: " + roster.label(decision.member())
                     + decision.role()

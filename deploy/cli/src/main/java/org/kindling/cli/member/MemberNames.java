@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.option.WalletLinks;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Redaction;
@@ -28,6 +30,7 @@ import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.proof.WalletLink;
 
 /** Finds the key that the argument of a command names. */
 final class MemberNames {
@@ -60,6 +63,9 @@ final class MemberNames {
         String text = Printable.typed(argument);
         if (CapsuleArgument.isText(text)) {
             return invited(CapsuleArgument.invitationIn(text).grant());
+        }
+        if (WalletLink.isIn(text)) {
+            return invited(WalletLinks.invitationIn(text).grant());
         }
         if (isKey(text)) {
             return PublicKey.fromHex(text.toLowerCase(Locale.ROOT));

@@ -8,6 +8,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
@@ -56,7 +57,7 @@ final class MemberRecoverCommand implements Runnable {
     private Printer printer;
 
     @Parameters(
-            paramLabel = "ADDRESS|TEXT",
+            paramLabel = "ADDRESS|NAME|TEXT",
             description = "The account, or the recovery as another administrator's command has printed it.")
     private String subject;
 
@@ -98,7 +99,7 @@ final class MemberRecoverCommand implements Runnable {
         waiting.requireReachable(peer);
         String address = earlier.map(
                         known -> LedgerArguments.address(known.content().account(), network.addressPrefix()))
-                .orElseGet(() -> LedgerArguments.addressOf(subject, network.addressPrefix()));
+                .orElseGet(() -> LedgerWords.of(peer).address(subject));
         KeyRecovery.Content content = content(
                 network,
                 address,

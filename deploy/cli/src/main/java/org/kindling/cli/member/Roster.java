@@ -17,12 +17,15 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.member.AccessRules;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
-import org.kindling.cli.member.KnownInvitation.State;
+import org.kindling.cli.member.invitation.InvitationRecords;
+import org.kindling.cli.member.invitation.KnownInvitation;
+import org.kindling.cli.member.invitation.KnownInvitation.State;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.FileFailure;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -151,6 +154,10 @@ final class Roster {
                 .flatMap(MemberAnswer.Presence::lastSeen)
                 .map(time -> Duration.between(time, Instant.now()))
                 .map(age -> age.isNegative() ? Duration.ZERO : age);
+    }
+
+    Unit unit() {
+        return network.amounts();
     }
 
     boolean isPrivate() {

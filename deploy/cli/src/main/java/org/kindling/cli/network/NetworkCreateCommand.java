@@ -89,6 +89,9 @@ final class NetworkCreateCommand implements Runnable {
     @Mixin
     private RulesOption rules;
 
+    @Mixin
+    private UnitOption unit;
+
     @Option(
             names = "--reward",
             defaultValue = "50",
@@ -138,7 +141,7 @@ final class NetworkCreateCommand implements Runnable {
         allocations.add(allocation(keys.founder(), FOUNDER_UNITS));
         keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
         NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
-        NetworkSpec network = rules.applyTo(profile.applyTo(open, keys.admins()));
+        NetworkSpec network = unit.applyTo(rules.applyTo(profile.applyTo(open, keys.admins())));
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
         NewFile.writeAll(out, NetworkFiles.SPEC_FILE, directory -> keys.write(network, invite.trackers(), directory));
         Optional<Capsule> invitation = invite.create(network, founder);

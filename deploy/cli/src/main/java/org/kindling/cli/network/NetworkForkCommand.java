@@ -138,6 +138,7 @@ final class NetworkForkCommand implements Runnable {
                                     Bytes.wrap(secret),
                                     old.membership().adminsNeeded(),
                                     sorted(keys.admins())))
+                    .with(old.unit())
                     .with(new RuleSet(
                             RuleSet.LATEST_VERSION,
                             source.rules().idleMillis(),

@@ -49,12 +49,6 @@ public final class LedgerArguments {
         return text.toLowerCase(Locale.ROOT).startsWith(prefix + "1");
     }
 
-    /** Resolves a wallet file, or an address as text, to an address. */
-    public static String addressOf(String wallet, String prefix) {
-        return (isAddress(prefix, wallet) ? parse(prefix, wallet) : Address.of(publicKey(Path.of(wallet))))
-                .text(prefix);
-    }
-
     /** Resolves a validator given by its key or by the wallet file that contains it. */
     public static PublicKey validator(String keyOrFile) {
         return isHash(keyOrFile) ? PublicKey.fromHex(keyOrFile) : WalletFile.publicKey(Path.of(keyOrFile));

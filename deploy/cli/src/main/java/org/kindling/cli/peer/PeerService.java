@@ -11,6 +11,7 @@ import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.HostPort;
+import org.kindling.cli.option.PublicOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -28,6 +29,7 @@ import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.TrackerService;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.api.wallet.PublicOptions;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Endpoint;
@@ -99,6 +101,9 @@ public final class PeerService {
     @Mixin
     private SeedOption seeds;
 
+    @Mixin
+    private PublicOption wallets;
+
     public boolean isProxied() {
         return seeds.isProxied();
     }
@@ -123,12 +128,14 @@ public final class PeerService {
         StartCheck.requireNetwork(locked).ifPresent(production::requireSupported);
         PeerOptions options = production.unlock(locked);
         ApiAddress apiAddress = apiAddress();
+        Optional<PublicOptions> forWallets = wallets.options();
         ShutdownSignal.prepareToStart();
         Facilities facilities = Facilities.open(seeds.wayOut());
         AdaptiveHeap heap = AdaptiveHeap.start(facilities.vertx());
         try (InheritanceFile inheritance = InheritanceFile.read(network);
                 RunningPeer peer = RunningPeer.start(facilities, options, apiAddress)) {
             ShutdownSignal.started();
+            forWallets.ifPresent(given -> peer.serveWallets(facilities, given));
             inheritance.submitTo(peer.node());
             production.requireSupported(peer.node().spec());
             production.requireHistory(StartReport.ownValidator(peer), canFindPeers(peer, options), data);

@@ -21,6 +21,7 @@ import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.identity.WalletUrl;
 
 /** What a command prints once its peer runs. */
 public final class StartReport {
@@ -49,7 +50,8 @@ public final class StartReport {
             Optional<Path> storedOptions,
             List<String> trackers,
             Optional<String> capsule,
-            Optional<StatusAnswer.MissingKey> missingKey) {}
+            Optional<StatusAnswer.MissingKey> missingKey,
+            Optional<String> wallets) {}
 
     /** @param printer receives the warnings */
     StartReport(RunningPeer peer, PeerOptions options, ProductionOption production, Printer printer) {
@@ -81,7 +83,8 @@ public final class StartReport {
                 stored.exists() ? Optional.of(stored.file()) : Optional.empty(),
                 trackers,
                 capsule.map(Capsule::text),
-                missingKey);
+                missingKey,
+                peer.walletUrl().map(WalletUrl::text));
     }
 
     public List<String> lines() {
@@ -92,6 +95,11 @@ public final class StartReport {
         lines.add("peers     " + listening());
         lines.add("API       " + peer.apiUrl() + "  (also a status page; the token is in " + data.resolve("api.token")
                 + ")");
+        peer.walletUrl()
+                .ifPresent(url -> lines.add("wallets   " + url
+                        + (url.text().startsWith("http:") && !url.isLoopback()
+                                ? "  (not encrypted: only for a network that you trust)"
+                                : "")));
         lines.add(
                 "trackers  " + (trackers.isEmpty() ? "none; add one with --tracker URL" : String.join(", ", trackers)));
         lines.add(production.describe(peer.node().spec(), status, data, missingKey.isPresent()));

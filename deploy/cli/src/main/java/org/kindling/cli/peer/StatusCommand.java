@@ -98,6 +98,7 @@ public final class StatusCommand implements Runnable {
         PeerCheck.urgent(status).forEach(complaint -> complaint.print(printer));
         printer.line("network   " + status.network().name() + "  "
                 + status.network().id().hex());
+        status.network().fingerprint().ifPresent(fingerprint -> printer.line("fingerprint " + fingerprint.hex()));
         printer.line("node      " + status.node().hex()
                 + (status.endpoints().isEmpty() ? "" : "  at " + String.join(", ", status.endpoints())));
         printer.line("height    " + status.head().height() + "  "

@@ -78,6 +78,16 @@ public final class Printer {
     }
 
     /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
+    /** One of many results, on one line. */
+    public void jsonLine(Record value) {
+        printJson(Json.write(value));
+    }
+
+    /** Whether the output has failed, such as a pipe whose reader has ended. */
+    public boolean isClosed() {
+        return command.commandLine().getOut().checkError();
+    }
+
     private void printJson(String json) {
         print(Printable.escaped(json, Printer::jsonEscape));
     }

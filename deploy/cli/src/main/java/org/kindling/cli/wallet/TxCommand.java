@@ -6,8 +6,9 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
-import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.TransactionArgument;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -31,7 +32,11 @@ import picocli.CommandLine.Parameters;
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  kindling tx 9f86…0a08 --data me", "  kindling tx 9f86…0a08 --data me --wait final"})
+        footer = {
+            "  kindling tx 9f86…0a08 --data me",
+            "  kindling tx 9f86…0a08 --data me --wait final",
+            "  kindling tx minutes.pdf --data me"
+        })
 public final class TxCommand implements Runnable {
     @Mixin
     private Printer printer;
@@ -42,12 +47,12 @@ public final class TxCommand implements Runnable {
     @Mixin
     private WaitTargetOption waiting;
 
-    @Parameters(paramLabel = "ID", description = "Transaction id (64 hex digits).")
+    @Parameters(paramLabel = TransactionArgument.LABEL, description = TransactionArgument.DESCRIPTION)
     private String id;
 
     @Override
     public void run() {
-        Hash transactionId = LedgerArguments.transactionId(id);
+        Hash transactionId = TransactionArgument.resolve(id, peer);
         waiting.requireReachable(peer);
         requireNoBlock(transactionId);
         Answer<TransactionAnswer> transaction = waiting.until(transactionId, peer, printer)
@@ -79,13 +84,15 @@ public final class TxCommand implements Runnable {
     }
 
     private void print(TransactionSummary transaction) {
-        printer.line("  sender   " + transaction.sender());
+        LedgerWords words = LedgerWords.of(peer);
+        printer.line("  sender   " + words.label(transaction.sender()));
         transaction.signedBy().orElse(List.of()).forEach(key -> printer.line("  signer   " + key.hex()));
         printer.line("  nonce    " + transaction.nonce());
-        printer.line("  fee      " + transaction.fee());
+        printer.line("  fee      " + words.unit().text(transaction.fee()));
         transaction
                 .payments()
-                .forEach(payment -> printer.line("  pays     " + payment.amount() + " to " + payment.to()));
+                .forEach(payment -> printer.line(
+                        "  pays     " + words.unit().text(payment.amount()) + " to " + words.label(payment.to())));
         String ofPayment = transaction.payload() instanceof PayloadSummary.Inscription stored
                 ? stored.payment()
                         .map(payment -> ", of payment " + payment.hex())
@@ -117,6 +124,8 @@ public final class TxCommand implements Runnable {
             printer.line("  recovers " + recovery.recovers().account() + ", for "
                     + KeysText.of(new Signers(
                             recovery.recovers().needed(), recovery.recovers().signers())));
+        } else if (payload instanceof PayloadSummary.Rename rename) {
+            printer.line("  renames  " + rename.renamed().hex() + " to " + Printable.line(rename.newName()));
         } else if (payload instanceof PayloadSummary.Inherit part) {
             printer.line("  inherits " + Count.of(part.inherited().balances(), "balance") + " and "
                     + Count.of(part.inherited().members(), "member"));

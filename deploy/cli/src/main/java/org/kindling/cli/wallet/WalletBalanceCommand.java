@@ -1,6 +1,5 @@
 package org.kindling.cli.wallet;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
@@ -11,6 +10,7 @@ import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.api.status.OwnValidatorStatus;
 import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Memberships;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExample:%n",
         footer = "  kindling wallet balance alice.wallet --data me")
 final class WalletBalanceCommand implements Runnable {
-    @Parameters(paramLabel = "FILE|ADDRESS")
+    @Parameters(paramLabel = "FILE|DIR|ADDRESS|NAME")
     private String wallet;
 
     @Mixin
@@ -51,7 +51,7 @@ final class WalletBalanceCommand implements Runnable {
         String prefix = network.addressPrefix();
         Optional<PublicKey> key = LedgerArguments.isAddress(prefix, wallet)
                 ? Optional.empty()
-                : Optional.of(LedgerArguments.publicKey(Path.of(wallet)));
+                : Optional.of(LedgerWords.of(peer.client(), network).owner(wallet));
         String address = key.map(Address::of)
                 .orElseGet(() -> LedgerArguments.parse(prefix, wallet))
                 .text(prefix);
@@ -66,7 +66,7 @@ final class WalletBalanceCommand implements Runnable {
                     stake.map(own -> new OwnStake(own.staked(), own.isGuilty().orElse(null)))));
             return;
         }
-        printer.line(Long.toString(account.value().balance()));
+        printer.line(network.amounts().text(account.value().balance()));
         stake.ifPresent(own -> explain(own, Memberships.hasMembers(network)));
     }
 

@@ -40,7 +40,9 @@ import picocli.CommandLine.Command;
             WalletWithdrawCommand.class,
             WalletHistoryCommand.class,
             WalletAddressCommand.class,
-            WalletBalanceCommand.class
+            WalletBalanceCommand.class,
+            WalletLinkCommand.class,
+            WalletPageCommand.class
         },
         footerHeading = "%nExamples:%n",
         footer = {

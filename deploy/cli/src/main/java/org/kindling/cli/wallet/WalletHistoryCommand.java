@@ -9,13 +9,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.HistoryAnswer.Line;
-import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
@@ -25,9 +27,9 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.HistoryPage;
 import org.kindling.client.HistoryQuery;
-import org.kindling.client.PeerClient;
 import org.kindling.files.Csv;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,12 +50,24 @@ final class WalletHistoryCommand implements Runnable {
     /** Enough for the index to follow the latest blocks. */
     private static final Duration INDEX_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final List<String> CSV_COLUMNS =
-            List.of("height", "kind", "received", "sent", "id", "block", "time", "from", "to", "reference");
+    private static final List<String> CSV_COLUMNS = List.of(
+            "height",
+            "kind",
+            "received",
+            "sent",
+            "id",
+            "block",
+            "time",
+            "from",
+            "to",
+            "reference",
+            "from_name",
+            "to_name",
+            "notarised");
     private static final List<String> TABLE_COLUMNS =
             List.of("height", "time", "kind", "received", "sent", "from/to", "id");
 
-    @Parameters(paramLabel = "FILE|ADDRESS")
+    @Parameters(paramLabel = "FILE|DIR|ADDRESS|NAME")
     private String wallet;
 
     @Mixin
@@ -121,8 +135,8 @@ final class WalletHistoryCommand implements Runnable {
     @Override
     public void run() {
         period.check();
-        String address = LedgerArguments.addressOf(
-                wallet, peer.query(PeerClient::network).addressPrefix());
+        LedgerWords words = LedgerWords.of(peer);
+        String address = words.address(wallet);
         requireIndexed(address);
         History history = read(address, isAll ? Integer.MAX_VALUE : count);
         if (history.omitted().isPresent()) {
@@ -134,15 +148,14 @@ final class WalletHistoryCommand implements Runnable {
             printer.json(history);
         } else if (isCsv) {
             printer.line(Csv.row(CSV_COLUMNS));
-            lines.forEach(line -> printer.line(Csv.row(cells(line))));
+            lines.forEach(line -> printer.line(Csv.row(cells(line, words))));
         } else {
-            boolean hasReferences =
-                    lines.stream().anyMatch(line -> line.reference().isPresent());
+            boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
             List<String> columns = new ArrayList<>(TABLE_COLUMNS);
             columns.addAll(hasReferences ? List.of("reference") : List.of());
             printer.table(
                     columns,
-                    lines.stream().map(line -> row(line, hasReferences)).toList());
+                    lines.stream().map(line -> row(line, hasReferences, words)).toList());
         }
     }
 
@@ -200,39 +213,52 @@ final class WalletHistoryCommand implements Runnable {
         }
     }
 
-    private static List<String> row(Line line, boolean hasReferences) {
+    private static List<String> row(Line line, boolean hasReferences, LedgerWords words) {
         List<String> row = new ArrayList<>(List.of(
                 Long.toString(line.height()),
                 line.time().map(Instant::toString).orElse(""),
                 Slug.of(line.kind()),
-                (line.received() == 0 ? "" : "+") + line.received(),
-                (line.sent() == 0 ? "" : "-") + line.sent(),
-                counterparty(line),
+                (line.received() == 0 ? "" : "+") + words.unit().number(line.received()),
+                (line.sent() == 0 ? "" : "-") + words.unit().number(line.sent()),
+                counterparty(line, words),
                 line.id().hex()));
-        row.addAll(hasReferences ? List.of(line.reference().orElse("")) : List.of());
+        row.addAll(hasReferences ? List.of(note(line)) : List.of());
         return row;
     }
 
-    private static String counterparty(Line line) {
+    private static String note(Line line) {
+        return line.reference()
+                .or(() -> line.notarised().map(hash -> "notarises " + hash.hex()))
+                .orElse("");
+    }
+
+    private static String counterparty(Line line, LedgerWords words) {
+        UnaryOperator<String> named = address -> words.name(address).isEmpty() ? address : words.name(address);
         List<String> to = line.to().orElse(List.of());
         if (to.isEmpty()) {
-            return line.from().orElse("");
+            return line.from().map(named).orElse("");
         }
-        return to.get(0) + (to.size() == 1 ? "" : " and " + (to.size() - 1) + " more");
+        return named.apply(to.get(0)) + (to.size() == 1 ? "" : " and " + (to.size() - 1) + " more");
     }
 
     /** In the order of {@link #CSV_COLUMNS}. */
-    private static List<String> cells(Line line) {
+    private static List<String> cells(Line line, LedgerWords words) {
         return List.of(
                 Long.toString(line.height()),
                 Slug.of(line.kind()),
-                Long.toString(line.received()),
-                Long.toString(line.sent()),
+                words.unit().number(line.received()),
+                words.unit().number(line.sent()),
                 line.id().hex(),
                 line.block().hex(),
                 line.time().map(Instant::toString).orElse(""),
                 line.from().orElse(""),
                 String.join(" ", line.to().orElse(List.of())),
-                line.reference().orElse(""));
+                line.reference().orElse(""),
+                line.from().map(words::name).orElse(""),
+                line.to().orElse(List.of()).stream()
+                        .map(words::name)
+                        .filter(name -> !name.isEmpty())
+                        .collect(Collectors.joining("; ")),
+                line.notarised().map(Hash::hex).orElse(""));
     }
 }

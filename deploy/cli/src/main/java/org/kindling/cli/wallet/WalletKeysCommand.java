@@ -4,7 +4,7 @@ import java.util.List;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
@@ -31,8 +31,7 @@ final class WalletKeysCommand implements Runnable {
 
     @Override
     public void run() {
-        String address =
-                LedgerArguments.addressOf(wallet, peer.read(PeerRoutes.NETWORK).addressPrefix());
+        String address = LedgerWords.of(peer).address(wallet);
         Answer<AccountAnswer> account = peer.answer(PeerRoutes.ACCOUNT.at(address));
         KeysText.warning(account.value()).ifPresent(printer::message);
         if (printer.isJson()) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import org.kindling.api.json.Json;
+import org.kindling.cli.member.invitation.InvitationRecords;
+import org.kindling.cli.member.invitation.KnownInvitation;
 
 /** Any line is skipped, or read as an invitation whose own line is read again. */
 class InvitationRecordsFuzzTest {

@@ -24,7 +24,9 @@ import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.MalformedJsonException;
 import org.kindling.api.member.MembersAnswer;
-import org.kindling.cli.member.KnownInvitation.State;
+import org.kindling.cli.member.invitation.InvitationRecords;
+import org.kindling.cli.member.invitation.KnownInvitation;
+import org.kindling.cli.member.invitation.KnownInvitation.State;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.crypto.Hash;
@@ -179,6 +181,8 @@ final class MemberNamesTest {
                 Optional.empty(),
                 Instant.EPOCH,
                 0,
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());

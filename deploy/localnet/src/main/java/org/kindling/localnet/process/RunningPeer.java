@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.kindling.http.AllowedOrigins;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
@@ -14,8 +15,11 @@ import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiOptions;
 import org.kindling.peer.shell.api.ApiServer;
+import org.kindling.peer.shell.api.wallet.PublicOptions;
+import org.kindling.peer.shell.api.wallet.PublicServer;
 import org.kindling.peer.shell.disk.store.RememberedPort;
 import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.WalletUrl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +36,7 @@ public final class RunningPeer implements AutoCloseable {
     private final PeerNode node;
     private final ApiServer api;
     private final Path directory;
+    private Optional<PublicServer> wallets = Optional.empty();
 
     private RunningPeer(PeerNode node, ApiServer api, Path directory) {
         this.node = node;
@@ -88,6 +93,24 @@ public final class RunningPeer implements AutoCloseable {
                 .orElse(failure);
     }
 
+    /** Starts the public listener, which stops with the peer. */
+    public WalletUrl serveWallets(Facilities facilities, PublicOptions options) {
+        try {
+            PublicServer server = Await.result(
+                    PublicServer.start(facilities.vertx(), node, options),
+                    "cannot serve wallets at " + options.host() + ":" + options.port());
+            wallets = Optional.of(server);
+            return server.url();
+        } catch (StartFailed e) {
+            throw explained(e, "--public-listen", options.host(), options.port());
+        }
+    }
+
+    /** Empty without a public listener. */
+    public Optional<WalletUrl> walletUrl() {
+        return wallets.map(PublicServer::url);
+    }
+
     public PeerNode node() {
         return node;
     }
@@ -124,6 +147,7 @@ public final class RunningPeer implements AutoCloseable {
             peer.deleteApiFile();
             closing.add(peer.node.close());
             closing.add(peer.api.close());
+            peer.wallets.ifPresent(server -> closing.add(server.close()));
         }
         Await.result(Future.join(closing), "a peer did not stop");
     }
@@ -141,6 +165,7 @@ public final class RunningPeer implements AutoCloseable {
     public void kill() {
         Await.result(node.kill(), "the peer did not stop");
         Await.result(api.close(), "the API did not stop");
+        wallets.ifPresent(server -> Await.result(server.close(), "the public listener did not stop"));
     }
 
     /**

@@ -2,6 +2,7 @@ package org.kindling.peer.boundary;
 
 import org.kindling.protocol.Check;
 import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.RuleChange;
 
 /** A command from the operator to a running peer. */
@@ -85,6 +86,14 @@ public sealed interface Instruction {
         }
     }
 
+    /** Tell linked peers where this one serves wallets. */
+    record ServeWallets(WalletUrl url) implements Instruction {
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.serveWallets(this);
+        }
+    }
+
     /** Sends Goodbye on all links and persists the address book. */
     record Leave() implements Instruction {
         @Override
@@ -119,6 +128,11 @@ public sealed interface Instruction {
         /** Programs written for earlier versions never create this kind. */
         default R propose(Propose instruction) {
             throw new UnsupportedOperationException("a change of the rules");
+        }
+
+        /** Programs written for earlier versions never give this instruction. */
+        default R serveWallets(ServeWallets instruction) {
+            throw new UnsupportedOperationException("serving wallets");
         }
     }
 }

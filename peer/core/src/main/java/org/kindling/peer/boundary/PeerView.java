@@ -15,6 +15,7 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -26,8 +27,10 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.RenewedSecret;
+import org.kindling.protocol.proof.LedgerProof;
 
 /** Read-only view of a peer between two steps, to be used on the thread that steps it. */
 public interface PeerView {
@@ -236,6 +239,25 @@ public interface PeerView {
      * for operators who sign a recovery for a stalled network.
      */
     Checkpoint finalInBlocks();
+
+    /**
+     * Proves accounts as of the latest certified block, or without validators as of the head.
+     *
+     * @return a proof without charter, steps and transactions; empty while there is no certificate or no such state
+     */
+    default Optional<LedgerProof> prove(List<Address> accounts) {
+        return Optional.empty();
+    }
+
+    /** Why an invitation does not admit a key now; its signatures are not checked. */
+    default Optional<Fault> joinFault(PublicKey joining, Credential credential) {
+        return Optional.of(Fault.MEMBERSHIP_UNKNOWN);
+    }
+
+    /** Where this peer serves wallets, and linked peers by their own word. */
+    default List<WalletUrl> walletUrls() {
+        return List.of();
+    }
 
     /** The latest proof that a checkpoint is final; empty without voting, or before anything is final. */
     Optional<Certificate> certificate();

@@ -19,10 +19,12 @@ import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.KeyTransactions;
+import org.kindling.peer.core.chain.state.MemberTransactions;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.state.Quota;
 import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.link.WalletUrls;
 import org.kindling.peer.core.membership.MemberForecasts;
 import org.kindling.peer.core.membership.MemberHandler;
 import org.kindling.peer.core.membership.MemberPresence;
@@ -34,12 +36,14 @@ import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.peer.core.voting.ValidatorExits;
 import org.kindling.peer.core.voting.VoteParticipation;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -51,9 +55,12 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.RenewedSecret;
 import org.kindling.protocol.message.ChainTip;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ValidatorStep;
 
 /** The {@link PeerView} of a running peer. */
 final class CurrentPeerView implements PeerView {
@@ -69,6 +76,7 @@ final class CurrentPeerView implements PeerView {
     private final MemberPresence presence;
     private final MemberForecasts forecasts;
     private final SnapshotJoin snapshotJoin;
+    private final WalletUrls walletUrls;
 
     /** @param now time of the latest step, Unix milliseconds */
     CurrentPeerView(PeerComponents components, Handlers handlers, LongSupplier now) {
@@ -81,6 +89,7 @@ final class CurrentPeerView implements PeerView {
         this.presence = handlers.presence;
         this.forecasts = handlers.forecasts;
         this.snapshotJoin = handlers.snapshotJoin;
+        this.walletUrls = handlers.walletUrls;
     }
 
     @Override
@@ -181,6 +190,41 @@ final class CurrentPeerView implements PeerView {
     @Override
     public Checkpoint finalInBlocks() {
         return components.chain.votesInBlocks().finalised();
+    }
+
+    @Override
+    public Optional<LedgerProof> prove(List<Address> accounts) {
+        Optional<ValidatorStep.Certified> finality = certificate()
+                .filter(Certificate::fitsAMessage)
+                .flatMap(votes -> header(votes.content().target().block())
+                        .map(target -> new ValidatorStep.Certified(target, votes)));
+        Optional<Hash> block = spec().voting().isOn()
+                ? finality.map(step -> step.certificate().content().source().block())
+                : Optional.of(head().block());
+        return block.flatMap(this::header)
+                .flatMap(header -> components
+                        .chain
+                        .stateAfter(header.id())
+                        .map(state -> accounts.stream()
+                                .map(address -> state.accounts().proof(address).pathOf(address))
+                                .toList())
+                        .map(paths ->
+                                new LedgerProof(Optional.empty(), List.of(), finality, header, paths, List.of())));
+    }
+
+    @Override
+    public List<WalletUrl> walletUrls() {
+        return walletUrls.known();
+    }
+
+    @Override
+    public Optional<Fault> joinFault(PublicKey joining, Credential credential) {
+        return new MemberTransactions(spec())
+                .joinFault(
+                        components.chain.stateNow()::account,
+                        joining,
+                        credential,
+                        components.chain.height().next());
     }
 
     @Override

@@ -96,6 +96,12 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
         }
 
         @Override
+        public NoResult serveWallets(Instruction.ServeWallets instruction) {
+            handlers.walletUrls.serve(instruction.url());
+            return NoResult.DONE;
+        }
+
+        @Override
         public NoResult propose(Instruction.Propose instruction) {
             components.rules.propose(instruction.change());
             return NoResult.DONE;

@@ -21,6 +21,7 @@ import org.kindling.peer.core.link.LinkLifecycle;
 import org.kindling.peer.core.link.LinkProtocols;
 import org.kindling.peer.core.link.ReceiptHandler;
 import org.kindling.peer.core.link.RecordHandler;
+import org.kindling.peer.core.link.WalletUrls;
 import org.kindling.peer.core.membership.Admission;
 import org.kindling.peer.core.membership.CarrierHandler;
 import org.kindling.peer.core.membership.MemberForecasts;
@@ -58,6 +59,7 @@ final class Handlers {
     final CarrierHandler carriers;
     final MemberHandler members;
     final MemberPresence presence;
+    final WalletUrls walletUrls;
     final MemberForecasts forecasts;
 
     final RecordHandler records;
@@ -104,6 +106,7 @@ final class Handlers {
 
         MemberLedger ledger = new MemberLedger(spec, chain, finality, peer.rest, sync, peer.clock, peer.storage);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
+        walletUrls = new WalletUrls(out);
         Admission admission = new Admission(setup, ledger, carriers, chain, sessions, out);
         members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);
@@ -140,6 +143,7 @@ final class Handlers {
                 peer.localAddress,
                 peer.traversal,
                 carriers,
+                walletUrls,
                 peer.gossip,
                 peer.mempool,
                 peer.compactBlocks,

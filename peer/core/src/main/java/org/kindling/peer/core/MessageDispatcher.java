@@ -197,6 +197,12 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     }
 
     @Override
+    public Optional<Fault> servesWallets(Message.ServesWallets serves) {
+        handlers.walletUrls.received(link, serves.url());
+        return Optional.empty();
+    }
+
+    @Override
     public Optional<Fault> carries(Message.Carries carries) {
         return handlers.carriers.received(link, carries, nowMillis);
     }

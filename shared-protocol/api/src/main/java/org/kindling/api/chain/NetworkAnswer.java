@@ -3,6 +3,7 @@ package org.kindling.api.chain;
 import java.time.Instant;
 import java.util.Optional;
 import org.kindling.api.member.AccessRules;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.RuleSet;
@@ -28,7 +29,9 @@ public record NetworkAnswer(
         long genesisSupply,
         Optional<AccessRules> membership,
         Optional<Integer> rulesVersion,
-        Optional<Fork> forkOf) {
+        Optional<Fork> forkOf,
+        Optional<Unit> unit,
+        Optional<Hash> fingerprint) {
     /**
      * The final block of another network, whose balances and members this one inherits.
      *
@@ -39,5 +42,10 @@ public record NetworkAnswer(
     /** Whether keys can change, transactions expire by time, and payments contain their references. */
     public boolean hasSecondRules() {
         return rulesVersion.orElse(1) >= RuleSet.SECOND_VERSION;
+    }
+
+    /** How people write amounts; a peer of an earlier release names no unit. */
+    public Unit amounts() {
+        return unit.orElse(Unit.PLAIN);
     }
 }

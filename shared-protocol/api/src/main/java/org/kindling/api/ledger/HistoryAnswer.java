@@ -42,5 +42,6 @@ public record HistoryAnswer(String address, long indexedTo, List<Line> lines, Op
             Optional<String> from,
             Optional<String> reference,
             Optional<Hash> payment,
-            Optional<List<String>> to) {}
+            Optional<List<String>> to,
+            Optional<Hash> notarised) {}
 }

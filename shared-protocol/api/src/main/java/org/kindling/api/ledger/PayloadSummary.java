@@ -62,6 +62,9 @@ public sealed interface PayloadSummary {
     /** Replaces the secret by which trackers know a private network. */
     record RenewSecret(PublicKey secretRenewedBy) implements PayloadSummary {}
 
+    /** An administrator gave a member another name. */
+    record Rename(PublicKey renamed, String newName) implements PayloadSummary {}
+
     /** Brings one part of what a fork inherits. */
     record Inherit(InheritedPart inherited) implements PayloadSummary {}
 

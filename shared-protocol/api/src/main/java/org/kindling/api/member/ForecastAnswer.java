@@ -31,4 +31,22 @@ public record ForecastAnswer(
         Optional<String> objection,
         Optional<Boolean> canBeForced,
         Optional<Boolean> awaited,
-        Optional<Boolean> needsNotice) {}
+        Optional<Boolean> needsNotice) {
+    /** Without what this peer has observed of the members' machines. */
+    public ForecastAnswer withoutPresence() {
+        return new ForecastAnswer(
+                member.withoutPresence(),
+                role,
+                before,
+                sequence,
+                changesValidators,
+                validators,
+                needed,
+                absent.stream().map(MemberAnswer::withoutPresence).toList(),
+                finalityStalled,
+                objection,
+                canBeForced,
+                awaited,
+                needsNotice);
+    }
+}

@@ -3,6 +3,7 @@ package org.kindling.api.member;
 import java.time.Instant;
 import java.util.Optional;
 import org.kindling.api.json.JsonInline;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 
@@ -31,7 +32,8 @@ public record MemberAnswer(
         @JsonInline Provenance provenance,
         Optional<Boolean> awaited,
         Optional<Instant> noticeDue,
-        Optional<Long> freeBytes) {
+        Optional<Long> freeBytes,
+        Optional<Long> balance) {
     /**
      * Whether the peer of a key runs, as far as the answering peer can tell.
      *
@@ -66,9 +68,18 @@ public record MemberAnswer(
      * @param name on its invitation
      */
     public record Provenance(
-            Optional<Origin> origin, Optional<String> name, Optional<PublicKey> invitation, Optional<Instant> joined) {
-        public static final Provenance NONE =
-                new Provenance(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional<Origin> origin,
+            Optional<String> name,
+            Optional<PublicKey> invitation,
+            Optional<Instant> joined,
+            Optional<Hash> namedIn) {
+        public static final Provenance NONE = new Provenance(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+        /** With the name that a transaction gave. */
+        public Provenance named(String other, Hash transaction) {
+            return new Provenance(origin, Optional.of(other), invitation, joined, Optional.of(transaction));
+        }
     }
 
     /** How a key first became a member. */
@@ -81,5 +92,23 @@ public record MemberAnswer(
         FORK,
         /** A value of a later release. */
         UNKNOWN
+    }
+
+    /** Without what this peer has observed of the member's machine. */
+    public MemberAnswer withoutPresence() {
+        return new MemberAnswer(
+                key,
+                node,
+                address,
+                role,
+                changes,
+                admitted,
+                withdrawn,
+                Optional.empty(),
+                provenance,
+                awaited,
+                noticeDue,
+                freeBytes,
+                balance);
     }
 }

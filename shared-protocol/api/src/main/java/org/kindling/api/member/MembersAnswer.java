@@ -28,4 +28,10 @@ public record MembersAnswer(
      * @param decision its encoding in Base64
      */
     public record Waiting(@JsonInline RoleChange change, long sequence, Hash id, String decision) {}
+
+    /** Without what this peer has observed of the members' machines. */
+    public MembersAnswer withoutPresence() {
+        return new MembersAnswer(
+                rules, members.stream().map(MemberAnswer::withoutPresence).toList(), invitations, waiting);
+    }
 }

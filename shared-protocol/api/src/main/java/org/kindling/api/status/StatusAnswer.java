@@ -7,6 +7,8 @@ import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
@@ -57,7 +59,8 @@ public record StatusAnswer(
     }
 
     /** The network of the peer. */
-    public record Network(NetworkId id, String name, String addressPrefix) {}
+    public record Network(
+            NetworkId id, String name, String addressPrefix, Optional<Unit> unit, Optional<Hash> fingerprint) {}
 
     /** How far the peer has caught up. */
     public record Sync(long height, long target, boolean caughtUp) {}

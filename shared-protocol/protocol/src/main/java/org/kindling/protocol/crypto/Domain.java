@@ -79,7 +79,13 @@ public enum Domain {
     /** The state of finality after a block. */
     FINALITY("kindling/finality"),
     /** The seed of the key that pays out what a fork inherits. */
-    INHERITANCE("kindling/inheritance");
+    INHERITANCE("kindling/inheritance"),
+    /** The charter of a network. */
+    FINGERPRINT("kindling/fingerprint"),
+    /** What a wallet signs to read a private network. */
+    SIGN_IN("kindling/sign-in"),
+    /** The checksum of a wallet link. */
+    WALLET_LINK("kindling/wallet-link");
 
     private static final int TAG_LENGTH_MAX = 255;
 

@@ -120,11 +120,13 @@ public final class MountainRange {
         return "MountainRange[" + size + " leaves, root " + root().shortHex() + "]";
     }
 
-    private static Hash leafHash(Hash leaf) {
+    /** The node of a leaf. */
+    public static Hash leafHash(Hash leaf) {
         return Hash.tagged(Domain.HISTORY_NODE, LEAF, leaf.toArray());
     }
 
-    private static Hash join(Hash left, Hash right) {
+    /** The node above two others. */
+    public static Hash join(Hash left, Hash right) {
         return Hash.tagged(Domain.HISTORY_NODE, NODE, left.toArray(), right.toArray());
     }
 }

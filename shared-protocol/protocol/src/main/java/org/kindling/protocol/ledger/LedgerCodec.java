@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.CanonicalForm;
 import org.kindling.protocol.CanonicalWriter;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -34,6 +35,7 @@ import org.kindling.protocol.schema.TransactionBodyMessage;
 import org.kindling.protocol.schema.TransactionMessage;
 import org.kindling.protocol.schema.TransferMessage;
 import org.kindling.protocol.schema.TwoVotesMessage;
+import org.kindling.protocol.schema.UnitMessage;
 import org.kindling.protocol.schema.VoteContentMessage;
 import org.kindling.protocol.schema.VoteMessage;
 import org.kindling.protocol.schema.VotingMessage;
@@ -181,7 +183,8 @@ public final class LedgerCodec {
                 .build();
     }
 
-    private static TransactionBodyMessage toSchema(TransactionBody body) {
+    /** A body as part of a larger message. */
+    public static TransactionBodyMessage toSchema(TransactionBody body) {
         TransactionBodyMessage.Builder out = TransactionBodyMessage.newBuilder()
                 .setNetwork(bytes(body.network().hash().bytes()))
                 .setBranch(body.rulesId())
@@ -337,6 +340,11 @@ public final class LedgerCodec {
             out.setFirstRules(RuleChangeCodec.toSchema(spec.firstRules()));
         }
         spec.inheritance().map(PayloadV2Codec::toSchema).ifPresent(out::setOrigin);
+        if (!spec.unit().equals(Unit.PLAIN)) {
+            out.setUnit(UnitMessage.newBuilder()
+                    .setSymbol(spec.unit().symbol())
+                    .setDecimals(spec.unit().decimals()));
+        }
         for (NetworkSpec.Allocation allocation : spec.allocations()) {
             out.addAllocations(AllocationMessage.newBuilder()
                     .setOwner(bytes(allocation.owner().bytes()))
@@ -367,7 +375,8 @@ public final class LedgerCodec {
         return out.build();
     }
 
-    private static RecoveryMessage toSchema(Recovery recovery) {
+    /** A recovery as part of a larger message. */
+    public static RecoveryMessage toSchema(Recovery recovery) {
         return RecoveryMessage.newBuilder()
                 .setContent(toSchema(recovery.content()))
                 .addAllApprovals(MembershipCodec.toSchema(recovery.approvals()))

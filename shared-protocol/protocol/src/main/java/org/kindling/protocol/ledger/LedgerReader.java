@@ -14,6 +14,7 @@ import org.kindling.protocol.CanonicalCursor;
 import org.kindling.protocol.CanonicalForm;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
@@ -310,7 +311,8 @@ public final class LedgerReader {
                 in.hasVoting() ? voting(in.getVoting()) : Voting.NOBODY,
                 in.hasMembership() ? MembershipCodec.rules(in.getMembership()) : MembershipRules.OPEN,
                 in.hasFirstRules() ? RuleChangeCodec.rules(in.getFirstRules()) : RuleSet.FIRST,
-                in.hasOrigin() ? Optional.of(PayloadV2Codec.inheritance(in.getOrigin())) : Optional.empty());
+                in.hasOrigin() ? Optional.of(PayloadV2Codec.inheritance(in.getOrigin())) : Optional.empty(),
+                new Unit(in.getUnit().getSymbol(), in.getUnit().getDecimals()));
     }
 
     private static NetworkSpec.Rules rules(NetworkSpecMessage in) throws MalformedException {
@@ -353,7 +355,8 @@ public final class LedgerReader {
         return in.stream().map(key -> new PublicKey(bytes(key))).toList();
     }
 
-    private static Recovery recovery(RecoveryMessage in) {
+    /** Decodes a recovery nested in a larger message. */
+    public static Recovery recovery(RecoveryMessage in) {
         RecoveryContentMessage content = in.getContent();
         return new Recovery(
                 new Recovery.Content(
@@ -364,7 +367,8 @@ public final class LedgerReader {
                 MembershipCodec.approvals(in.getApprovalsList()));
     }
 
-    static TransactionBody body(TransactionBodyMessage in) throws MalformedException {
+    /** Decodes a body nested in a larger message. */
+    public static TransactionBody body(TransactionBodyMessage in) throws MalformedException {
         return new TransactionBody(
                 new NetworkId(hash(in.getNetwork())),
                 in.getBranch(),
@@ -400,6 +404,10 @@ public final class LedgerReader {
             case SET_KEYS -> new PayloadV2.SetKeys(KeysCodec.keys(in.getSetKeys()));
             case RECOVER_KEYS -> new PayloadV2.RecoverKeys(KeysCodec.recovery(in.getRecoverKeys()));
             case READY -> new PayloadV2.Ready();
+            case RENAME ->
+                new PayloadV2.Rename(
+                        new PublicKey(bytes(in.getRename().getKey())),
+                        in.getRename().getName());
             case NEW_SECRET -> new PayloadV2.RenewSecret(new NetworkSecret(bytes(in.getNewSecret())));
             case INHERIT ->
                 PayloadV2Codec.inherit(

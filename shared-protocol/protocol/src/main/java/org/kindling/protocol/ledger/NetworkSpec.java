@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.ExactNumber;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.membership.NetworkSecret;
@@ -24,6 +25,7 @@ import org.kindling.protocol.membership.NetworkSecret;
  * @param membership who may take part
  * @param firstRules those of the genesis block; a {@link RuleChange} replaces them
  * @param inheritance what it takes over from another network, if it is a fork
+ * @param unit how people write its amounts
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record NetworkSpec(
@@ -38,7 +40,8 @@ public record NetworkSpec(
         Voting voting,
         MembershipRules membership,
         RuleSet firstRules,
-        Optional<Inheritance> inheritance) {
+        Optional<Inheritance> inheritance,
+        Unit unit) {
     /** The maximum number of allocations. */
     public static final int ALLOCATIONS_MAX = 4096;
 
@@ -192,7 +195,8 @@ public record NetworkSpec(
                 voting,
                 membership,
                 RuleSet.FIRST,
-                Optional.empty());
+                Optional.empty(),
+                Unit.PLAIN);
     }
 
     /** A network that everyone may join. */
@@ -270,7 +274,8 @@ public record NetworkSpec(
                 voting,
                 others,
                 firstRules,
-                inheritance);
+                inheritance,
+                unit);
     }
 
     /** The same network with other rules at its genesis. */
@@ -287,7 +292,26 @@ public record NetworkSpec(
                 voting,
                 membership,
                 others,
-                inheritance);
+                inheritance,
+                unit);
+    }
+
+    /** The same rules with another unit. */
+    public NetworkSpec with(Unit other) {
+        return new NetworkSpec(
+                name,
+                genesisTimeMillis,
+                addressPrefix,
+                branch,
+                rules,
+                blockReward,
+                feePerKibMin,
+                allocations,
+                voting,
+                membership,
+                firstRules,
+                inheritance,
+                other);
     }
 
     /** The same rules for a fork, in which only the inherited units exist besides the stakes. */
@@ -305,7 +329,8 @@ public record NetworkSpec(
                 voting,
                 membership,
                 firstRules,
-                Optional.of(inherited));
+                Optional.of(inherited),
+                unit);
     }
 
     /** The expected time between blocks. */

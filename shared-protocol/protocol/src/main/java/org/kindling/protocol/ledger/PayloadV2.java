@@ -3,6 +3,8 @@ package org.kindling.protocol.ledger;
 import java.util.List;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.NetworkSecret;
 
@@ -24,6 +26,17 @@ public sealed interface PayloadV2 extends Payload {
 
     /** Replaces the secret by which trackers know a private network; an administrator is the sender. */
     record RenewSecret(NetworkSecret secret) implements PayloadV2 {}
+
+    /**
+     * An administrator gives a member another name.
+     *
+     * @param name as {@link org.kindling.protocol.membership.MemberName#stored}; empty for none
+     */
+    record Rename(PublicKey member, String name) implements PayloadV2 {
+        public Rename {
+            Grant.requireName(name);
+        }
+    }
 
     /**
      * Brings one part of what a fork inherits; the nonce is its number.

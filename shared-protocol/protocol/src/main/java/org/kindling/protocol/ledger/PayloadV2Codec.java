@@ -11,8 +11,8 @@ import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.membership.KeysCodec;
 import org.kindling.protocol.schema.InheritMessage;
 import org.kindling.protocol.schema.InheritedKeysMessage;
-import org.kindling.protocol.schema.InheritedMemberMessage;
 import org.kindling.protocol.schema.InheritedPartMessage;
+import org.kindling.protocol.schema.NamedMemberMessage;
 import org.kindling.protocol.schema.OriginMessage;
 import org.kindling.protocol.schema.PaymentMessage;
 import org.kindling.protocol.schema.ReadyMessage;
@@ -31,6 +31,11 @@ final class PayloadV2Codec {
         }
         if (payload instanceof PayloadV2.RenewSecret renew) {
             return out.setNewSecret(schema(renew.secret().bytes()));
+        }
+        if (payload instanceof PayloadV2.Rename rename) {
+            return out.setRename(NamedMemberMessage.newBuilder()
+                    .setKey(schema(rename.member().bytes()))
+                    .setName(rename.name()));
         }
         if (payload instanceof PayloadV2.Inherit inherit) {
             return out.setInherit(InheritMessage.newBuilder()
@@ -51,7 +56,7 @@ final class PayloadV2Codec {
                     .setAmount(balance.amount().units()));
         }
         for (Inheritance.Member member : part.members()) {
-            out.addMembers(InheritedMemberMessage.newBuilder()
+            out.addMembers(NamedMemberMessage.newBuilder()
                     .setKey(schema(member.key().bytes()))
                     .setName(member.name()));
         }

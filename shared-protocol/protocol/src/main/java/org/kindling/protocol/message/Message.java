@@ -9,6 +9,7 @@ import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
@@ -103,6 +104,14 @@ public sealed interface Message {
         @Override
         public <R> R fold(MessageCases<R> cases) {
             return cases.carries(this);
+        }
+    }
+
+    /** Where the sender serves wallets. It is not passed on. */
+    record ServesWallets(WalletUrl url) implements Message {
+        @Override
+        public <R> R fold(MessageCases<R> cases) {
+            return cases.servesWallets(this);
         }
     }
 

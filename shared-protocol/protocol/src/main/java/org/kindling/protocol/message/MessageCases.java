@@ -1,5 +1,6 @@
 package org.kindling.protocol.message;
 
+import java.nio.charset.StandardCharsets;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.RuleChangeCodec;
 
@@ -93,4 +94,10 @@ public interface MessageCases<R> {
     }
 
     R unknown(Message.Unknown unknown);
+
+    /** Programs written for earlier versions get it as an unknown kind. */
+    default R servesWallets(Message.ServesWallets serves) {
+        return unknown(new Message.Unknown(
+                /* kind= */ 32, Bytes.wrap(serves.url().text().getBytes(StandardCharsets.US_ASCII))));
+    }
 }

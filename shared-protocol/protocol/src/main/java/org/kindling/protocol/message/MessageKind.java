@@ -39,7 +39,8 @@ public enum MessageKind {
     NEIGHBOURS,
     INTRODUCE,
     PROPOSAL,
-    SNAPSHOT;
+    SNAPSHOT,
+    WALLET_URL;
 
     private static final MessageCases<MessageKind> CASES = new MessageCases<>() {
         @Override
@@ -195,6 +196,11 @@ public enum MessageKind {
         @Override
         public MessageKind snapshot(Message.Snapshot snapshot) {
             return SNAPSHOT;
+        }
+
+        @Override
+        public MessageKind servesWallets(Message.ServesWallets serves) {
+            return WALLET_URL;
         }
 
         @Override

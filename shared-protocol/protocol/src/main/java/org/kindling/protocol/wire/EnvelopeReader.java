@@ -16,6 +16,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.CertificateCodec;
 import org.kindling.protocol.ledger.Height;
@@ -95,6 +96,8 @@ final class EnvelopeReader {
             case INTRODUCE ->
                 new Message.Introduce(
                         Offer.decode(CanonicalForm.bytes(in.getIntroduce().getOffer())));
+            case WALLET_URL ->
+                new Message.ServesWallets(new WalletUrl(in.getWalletUrl().getUrl()));
             case SNAPSHOT -> new Message.Snapshot(SnapshotCodec.step(in.getSnapshot()));
             case PROPOSAL -> new Message.Proposal(RuleChangeCodec.change(in.getProposal()));
             case CARRIES ->

@@ -54,6 +54,7 @@ import org.kindling.protocol.schema.SpecMessage;
 import org.kindling.protocol.schema.TransactionMessage;
 import org.kindling.protocol.schema.TransactionsMessage;
 import org.kindling.protocol.schema.VotesMessage;
+import org.kindling.protocol.schema.WalletUrlMessage;
 
 /** Converts each kind of message to the protobuf envelope. */
 record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<EnvelopeMessage.Builder> {
@@ -233,6 +234,12 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
     @Override
     public EnvelopeMessage.Builder snapshot(Message.Snapshot snapshot) {
         return out.setSnapshot(SnapshotCodec.toSchema(snapshot.step()));
+    }
+
+    @Override
+    public EnvelopeMessage.Builder servesWallets(Message.ServesWallets serves) {
+        return out.setWalletUrl(
+                WalletUrlMessage.newBuilder().setUrl(serves.url().text()));
     }
 
     @Override

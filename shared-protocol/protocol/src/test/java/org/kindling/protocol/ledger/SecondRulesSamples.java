@@ -77,6 +77,7 @@ public final class SecondRulesSamples {
                         13,
                         new PayloadV2.RenewSecret(
                                 new NetworkSecret(Samples.hash(22).bytes()))));
+        all.put("rename", Samples.signed(14, new PayloadV2.Rename(Samples.key(2).publicKey(), "Änna")));
         all.put("inherit", inheritance().transactions(fork(), PARTS).get(0));
         return all;
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Samples;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.RuleSamples;
 import org.kindling.protocol.ledger.SecondRulesSamples;
@@ -47,6 +48,7 @@ final class SampleMessages {
                 "knock",
                 new Message.Knock(new NetworkSecret(Samples.hash(20).bytes())
                         .proof(Samples.key(1).publicKey(), Samples.key(2).publicKey(), Optional.empty())));
+        all.put("wallet-url", new Message.ServesWallets(new WalletUrl("https://club.example")));
         all.put(
                 "carries",
                 new Message.Carries(

@@ -31,6 +31,9 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TwoVotes;
 import org.kindling.protocol.membership.KeysCodec;
 import org.kindling.protocol.membership.MembershipSamples;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.ProofSamples;
 import org.kindling.protocol.traversal.SignalCodec;
 import org.kindling.protocol.traversal.TraversalSamples;
 
@@ -44,6 +47,7 @@ final class SampleValues {
         all.addAll(identity());
         all.addAll(messages());
         all.addAll(signals());
+        all.add(proof());
         return all;
     }
 
@@ -270,5 +274,16 @@ final class SampleValues {
                 "identity.proto CapsuleFileMessage",
                 IdentityCodec.encode(Samples.capsuleFile()),
                 bytes -> IdentityCodec.encode(IdentityReader.capsuleFile(bytes)));
+    }
+
+    private static EncodedValue proof() {
+        LedgerProof proof = ProofSamples.everything();
+        return new EncodedValue(
+                        "proof",
+                        "proof.proto ProofMessage: an account and a payment, after a change of validators and a recovery",
+                        ProofCodec.encode(proof),
+                        bytes -> ProofCodec.encode(ProofCodec.decode(bytes)))
+                .with("fingerprint", proof.charter().orElseThrow().fingerprint().hex())
+                .with("link", ProofSamples.link().text());
     }
 }

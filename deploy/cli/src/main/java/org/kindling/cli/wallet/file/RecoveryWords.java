@@ -1,8 +1,5 @@
 package org.kindling.cli.wallet.file;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -31,6 +27,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.web.WalletFiles;
 
 /**
  * The key of a wallet as 24 English words for a backup on paper (BIP 39).
@@ -73,7 +70,7 @@ public final class RecoveryWords {
 
     static RecoveryWords of(byte[] entropy) {
         BigInteger bits = new BigInteger(1, entropy).shiftLeft(CHECKSUM_BITS).or(BigInteger.valueOf(checksum(entropy)));
-        List<String> list = list();
+        List<String> list = WalletFiles.words();
         List<String> words = new ArrayList<>();
         BigInteger mask = BigInteger.valueOf(list.size() - 1L);
         for (int i = 0; i < COUNT; i++) {
@@ -93,7 +90,7 @@ public final class RecoveryWords {
         if (typed.size() != COUNT) {
             throw refused("a wallet has " + COUNT + " words, and these are " + typed.size());
         }
-        List<String> list = list();
+        List<String> list = WalletFiles.words();
         BigInteger bits = BigInteger.ZERO;
         for (int i = 0; i < COUNT; i++) {
             bits = bits.shiftLeft(WORD_BITS).or(BigInteger.valueOf(index(typed.get(i), i + 1, list)));
@@ -150,16 +147,6 @@ public final class RecoveryWords {
         int length = Math.min(bytes.length, ENTROPY_BYTES);
         System.arraycopy(bytes, bytes.length - length, fixed, ENTROPY_BYTES - length, length);
         return fixed;
-    }
-
-    private static List<String> list() {
-        try (InputStream in = RecoveryWords.class.getResourceAsStream("words.txt")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     KeyPair key() {

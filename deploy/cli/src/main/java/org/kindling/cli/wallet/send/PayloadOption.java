@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.files.FileFailure;
-import org.kindling.files.FileHash;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
@@ -22,7 +24,10 @@ import picocli.CommandLine.Option;
 
 /** What a transaction contains; exactly one of these options. */
 final class PayloadOption {
-    @Option(names = "--to", paramLabel = "ADDRESS=UNITS", description = "Recipient and amount; may be repeated.")
+    @Option(
+            names = "--to",
+            paramLabel = "ADDRESS|NAME=AMOUNT",
+            description = "Recipient and amount in the unit of the network; may be repeated.")
     private @Nullable List<String> payments;
 
     @Option(
@@ -61,17 +66,16 @@ final class PayloadOption {
         if (inscribed != null) {
             fromFile = new Payload.Inscription(Bytes.wrap(read(inscribed)));
         } else if (notarized != null) {
-            fromFile = new Payload.Notarisation(hash(notarized));
+            fromFile = new Payload.Notarisation(TransactionArgument.hashOf(notarized));
         }
     }
 
     /**
      * The payload, after {@link #readFile}.
      *
-     * @param prefix of the addresses of the network
      * @param reference what the payment is for
      */
-    Payload payload(String prefix, Optional<String> reference) {
+    Payload payload(LedgerWords words, Optional<String> reference) {
         if (fromFile != null) {
             return fromFile;
         }
@@ -86,7 +90,7 @@ final class PayloadOption {
         try {
             List<Payment> transfers = new ArrayList<>();
             for (String text : payments == null ? List.<String>of() : payments) {
-                transfers.add(payment(prefix, text));
+                transfers.add(payment(words, text));
             }
             return new Payload.Transfer(transfers);
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -94,22 +98,15 @@ final class PayloadOption {
         }
     }
 
-    private static Payment payment(String prefix, String text) {
-        int equals = text.indexOf('=');
-        if (equals < 1 || !text.substring(equals + 1).matches("[0-9]{1,16}")) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + text + "' is not ADDRESS=UNITS, such as " + prefix + "1…=25");
+    private static Payment payment(LedgerWords words, String text) {
+        int equals = text.lastIndexOf('=');
+        if (equals < 1 || !text.substring(equals + 1).matches("[0-9].*")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "'" + text + "' is not ADDRESS=UNITS or NAME=AMOUNT, such as " + words.prefix() + "1…=25");
         }
-        return new Payment(
-                LedgerArguments.parse(prefix, text.substring(0, equals)),
-                LedgerArguments.amount(Long.parseLong(text.substring(equals + 1))));
-    }
-
-    private static Hash hash(Path file) {
-        try {
-            return FileHash.sha256(file);
-        } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
-        }
+        Amount amount = words.amount(text.substring(equals + 1));
+        return new Payment(words.recipient(text.substring(0, equals)), amount);
     }
 
     private static byte[] read(Path file) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -89,15 +90,16 @@ public final class SignatureRequest {
         }
     }
 
-    /** Everything that a signer agrees to. */
-    static List<String> describe(PartlySigned signed, String prefix) {
-        TransactionBody body = signed.body();
-        List<String> lines = new ArrayList<>(List.of("account  " + LedgerArguments.address(body.sender(), prefix)));
+    /** Who sends a transaction, and what it does. */
+    public static List<String> effect(TransactionBody body, LedgerWords words) {
+        List<String> lines = new ArrayList<>(
+                List.of("account  " + words.label(LedgerArguments.address(body.sender(), words.prefix()))));
         Payload payload = body.payload();
         if (payload instanceof Payload.Transfer transfer) {
             transfer.payments()
-                    .forEach(payment -> lines.add("pays     " + payment.amount().units() + " to "
-                            + payment.to().text(prefix)));
+                    .forEach(payment -> lines.add(
+                            "pays     " + words.unit().text(payment.amount().units()) + " to "
+                                    + words.label(payment.to().text(words.prefix()))));
             transfer.reference().ifPresent(text -> lines.add("for      " + Printable.line(text)));
         } else if (payload instanceof PayloadV2.SetKeys change) {
             lines.add("changes who controls the account, and ends any recovery:");
@@ -110,7 +112,14 @@ public final class SignatureRequest {
         } else {
             lines.add("does     " + payload);
         }
-        lines.add("fee      " + body.fee().units());
+        return lines;
+    }
+
+    /** Everything that a signer agrees to. */
+    static List<String> describe(PartlySigned signed, LedgerWords words) {
+        TransactionBody body = signed.body();
+        List<String> lines = effect(body, words);
+        lines.add("fee      " + words.unit().text(body.fee().units()));
         lines.add("expires  "
                 + (body.expiresByTime()
                         ? Instant.ofEpochMilli(body.expiry().value()).truncatedTo(ChronoUnit.SECONDS)

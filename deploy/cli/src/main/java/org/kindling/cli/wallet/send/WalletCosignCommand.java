@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.KeysText;
@@ -79,7 +80,7 @@ public final class WalletCosignCommand implements Runnable {
     @Override
     public void run() {
         PartlySigned received = SignatureRequest.read(request);
-        SignatureRequest.describe(received, prefix(received.body())).forEach(printer::message);
+        SignatureRequest.describe(received, words(received.body())).forEach(printer::message);
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
             return;
@@ -107,7 +108,7 @@ public final class WalletCosignCommand implements Runnable {
     }
 
     /** Of the network, which must be that of the transaction. */
-    private String prefix(TransactionBody body) {
+    private LedgerWords words(TransactionBody body) {
         Optional<NetworkSpec> spec = Optional.ofNullable(network).map(NetworkFiles::read);
         NetworkId id = spec.map(NetworkSpec::id)
                 .orElseGet(() -> submission.query(PeerClient::network).id());
@@ -115,7 +116,7 @@ public final class WalletCosignCommand implements Runnable {
             throw new CommandFailed(ExitCode.REFUSED, "this transaction is for another network; nothing was signed")
                     .because(Fault.TRANSACTION_OF_ANOTHER_NETWORK.slug());
         }
-        return spec.map(NetworkSpec::addressPrefix)
-                .orElseGet(() -> submission.query(PeerClient::network).addressPrefix());
+        return spec.map(rules -> LedgerWords.offline(rules.addressPrefix(), rules.unit()))
+                .orElseGet(() -> submission.query(client -> LedgerWords.of(client, client.network())));
     }
 }

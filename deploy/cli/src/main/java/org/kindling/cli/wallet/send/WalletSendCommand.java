@@ -10,6 +10,7 @@ import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling wallet send alice.wallet --to kd1…=25 --data me --wait final",
+            "  kindling wallet send alice.wallet --to Anna=25.50 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
             "  kindling wallet send bob.wallet --account kd1… --to kd1…=25 --save rent.tx --data me",
@@ -93,11 +95,13 @@ public final class WalletSendCommand implements Runnable {
     @Mixin
     private Submission submission;
 
+    private @Nullable Payload resolved;
+
     @Override
     public void run() {
         content.readFile(reference.text());
         KeyPair key = passphrase.readAny(wallet);
-        submission.prepare(printer, client -> content.payload(client.network().addressPrefix(), reference.text()));
+        submission.prepare(printer, client -> payload(client, client.network()));
         Optional<PartlySigned> begun = submission.query(client -> begin(client, key));
         if (begun.isPresent()) {
             account.passOn(begun.get(), printer);
@@ -118,8 +122,7 @@ public final class WalletSendCommand implements Runnable {
             return Optional.empty();
         }
         TransactionSigner next = price.next(client, network, account.wallet(key, network));
-        Payload payload =
-                SignedPayload.containing(content.payload(network.addressPrefix(), reference.text()), reference.text());
+        Payload payload = SignedPayload.containing(payload(client, network), reference.text());
         return Optional.of(nonce == null ? next : next.withNonce(nonce))
                 .filter(TransactionSigner::needsOthers)
                 .map(signer -> signer.begin(payload, price.fee(signer, payload, fee)));
@@ -144,7 +147,7 @@ public final class WalletSendCommand implements Runnable {
     private SignedPayload sign(PeerClient client, KeyPair key, UnaryOperator<TransactionSigner> change)
             throws IOException {
         NetworkAnswer network = client.network();
-        Payload payload = content.payload(network.addressPrefix(), reference.text());
+        Payload payload = payload(client, network);
         if (content.earlierPayment().isPresent()) {
             requireWithoutReference(
                     client,
@@ -179,5 +182,13 @@ public final class WalletSendCommand implements Runnable {
                     "this payment already has the reference '"
                             + payment.reference().get() + "', which cannot be changed; nothing was sent");
         }
+    }
+
+    /** Names are resolved once. */
+    private Payload payload(PeerClient client, NetworkAnswer network) {
+        if (resolved == null) {
+            resolved = content.payload(LedgerWords.of(client, network), reference.text());
+        }
+        return resolved;
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.NetworkFiles;
@@ -121,7 +122,7 @@ public final class WalletSignCommand implements Runnable {
         content.readFile(reference.text());
         NetworkSpec rules = NetworkFiles.read(network);
         KeyPair key = passphrase.read(wallet);
-        Payload payload = content.payload(rules.addressPrefix(), reference.text());
+        Payload payload = content.payload(LedgerWords.offline(rules.addressPrefix(), rules.unit()), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
         boolean isByTime = height == null && rules.firstRules().isSecondOrLater();
         TransactionSigner next = isByTime ? price.offline(rules, key, nonce) : price.offline(rules, key, nonce, now);

@@ -76,7 +76,7 @@ public record Genesis(Block block, StateTrie state) {
     }
 
     /** Finality at genesis: the founding validators, and no votes. */
-    BranchFinality votes(NetworkSpec spec) {
+    public BranchFinality votes(NetworkSpec spec) {
         return votes(spec, block.id());
     }
 

@@ -2,9 +2,11 @@ package org.kindling.peer.core.chain;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.tree.BlockNode;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Slot;
 
 /**
@@ -24,6 +26,9 @@ final class StateCache {
     private final Deque<BlockNode> latest = new ArrayDeque<>();
     private final Deque<BlockNode> spaced = new ArrayDeque<>();
 
+    /** The last final block, so that its accounts can be proven during a stall.*/
+    private @Nullable BlockNode pinned;
+
     StateCache(int latestMax) {
         Check.argument(latestMax >= 2, "cache of %s states is below 2", latestMax);
         this.latestMax = latestMax;
@@ -34,7 +39,7 @@ final class StateCache {
         node.keepState(state);
         latest.addLast(node);
         if (latest.size() > latestMax) {
-            demote(oldestExcept(head), state.votes().finalised().slot());
+            demote(oldestExcept(head), state.votes().finalised());
         }
     }
 
@@ -48,7 +53,15 @@ final class StateCache {
         return second;
     }
 
-    private void demote(BlockNode node, Slot lastFinal) {
+    private void demote(BlockNode node, Checkpoint last) {
+        Slot lastFinal = last.slot();
+        if (node.height() % SPACING != 0 && node.id().equals(last.block())) {
+            if (pinned != null && !latest.contains(pinned)) {
+                pinned.dropState();
+            }
+            pinned = node;
+            return;
+        }
         if (node.height() % SPACING != 0) {
             node.dropState();
             return;

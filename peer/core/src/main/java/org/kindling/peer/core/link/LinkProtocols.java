@@ -18,6 +18,7 @@ public final class LinkProtocols {
     private final LocalAddress localAddress;
     private final Traversal traversal;
     private final CarrierHandler carriers;
+    private final WalletUrls walletUrls;
     private final Gossip gossip;
     private final Mempool mempool;
     private final CompactBlocks compactBlocks;
@@ -30,6 +31,7 @@ public final class LinkProtocols {
             LocalAddress localAddress,
             Traversal traversal,
             CarrierHandler carriers,
+            WalletUrls walletUrls,
             Gossip gossip,
             Mempool mempool,
             CompactBlocks compactBlocks,
@@ -40,6 +42,7 @@ public final class LinkProtocols {
         this.localAddress = localAddress;
         this.traversal = traversal;
         this.carriers = carriers;
+        this.walletUrls = walletUrls;
         this.gossip = gossip;
         this.mempool = mempool;
         this.compactBlocks = compactBlocks;
@@ -60,6 +63,7 @@ public final class LinkProtocols {
             }
             traversal.settled(session, nowMillis);
             carriers.settled(link);
+            walletUrls.settled(link);
             gossip.settled(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
             finality.sendState(link, nowMillis, out);
             rules.settled(link);
@@ -71,6 +75,7 @@ public final class LinkProtocols {
     void stop(LinkId link, long nowMillis) {
         traversal.ended(link, nowMillis);
         carriers.lost(link);
+        walletUrls.lost(link);
         gossip.lost(link);
         compactBlocks.lost(link);
         sync.lost(link);

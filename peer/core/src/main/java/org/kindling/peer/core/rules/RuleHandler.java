@@ -1,6 +1,5 @@
 package org.kindling.peer.core.rules;
 
-import org.kindling.protocol.ledger.Slot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -32,6 +31,7 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.message.Message;
 
 /**

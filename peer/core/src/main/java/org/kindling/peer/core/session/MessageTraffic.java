@@ -102,6 +102,7 @@ record MessageTraffic(TrafficClass trafficClass, int weight, Optional<ResponseKi
                     VOTES,
                     FINAL,
                     CARRIES,
+                    WALLET_URL,
                     NEIGHBOURS,
                     INTRODUCE,
                     PROPOSAL,

@@ -566,6 +566,11 @@ final class Fingerprint
     }
 
     @Override
+    public Fingerprint servesWallets(Message.ServesWallets serves) {
+        return kind(40);
+    }
+
+    @Override
     public Fingerprint carries(Message.Carries carries) {
         return kind(carries.isSynced() ? 28 : 29)
                 .prefix(carries.carrier().signature().bytes());

@@ -52,6 +52,7 @@ public final class WithholdingPeer implements Actor {
             case HELLO,
                     KNOCK,
                     CARRIES,
+                    WALLET_URL,
                     NEIGHBOURS,
                     INTRODUCE,
                     PROPOSAL,

@@ -113,6 +113,7 @@ final class PersistBeforeSend implements Invariant {
                 first(transactionsIn(message), transaction -> own.tooEarly(transaction.id()));
             case KNOCK,
                     CARRIES,
+                    WALLET_URL,
                     NEIGHBOURS,
                     INTRODUCE,
                     PROPOSAL,

@@ -200,6 +200,11 @@ public final class MessageSize implements MessageCases<Integer> {
     }
 
     @Override
+    public Integer servesWallets(Message.ServesWallets serves) {
+        return serves.url().text().length();
+    }
+
+    @Override
     public Integer carries(Message.Carries carries) {
         return Carrier.SIZE;
     }

@@ -44,6 +44,11 @@ final class Agreement {
         run.expect(isIncluded, "an acknowledged transaction is not in the ledger: " + missing());
         settle();
         run.expect(run.tips() == 1, "with mining stopped there are still " + run.tips() + " tips");
+        run.honest().stream()
+                .findFirst()
+                .flatMap(LabPeer::view)
+                .flatMap(ProofFromFounders::fault)
+                .ifPresent(fault -> run.expect(false, fault));
         for (LabPeer peer : run.honest()) {
             paymentLoad.firstSurplus(peer.view().orElseThrow()).ifPresent(surplus -> run.expect(false, surplus));
         }

@@ -21,10 +21,11 @@ import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.Gate;
 import org.kindling.http.PathMethods;
-import org.kindling.http.Problem;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.LinkAnswers;
+import org.kindling.peer.shell.api.light.FinalStreams;
+import org.kindling.peer.shell.api.light.ProofRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.route.ActivityRecorder;
@@ -60,6 +61,7 @@ final class Routes {
     private final ActivityRecorder activity;
     private final FinalityTimes finalityTimes;
     private final Readiness readiness;
+    private final FinalStreams finalStreams;
 
     /** @param loop the event loop on which requests arrive */
     Routes(Vertx vertx, Context loop, PeerAccess peer, ApiOptions options, ConnectionLimiter connections) {
@@ -77,6 +79,7 @@ final class Routes {
         this.activity = new ActivityRecorder(vertx, peer);
         this.finalityTimes = new FinalityTimes(peer);
         this.readiness = Readiness.of(peer);
+        this.finalStreams = new FinalStreams(vertx, peer, loop, connections::listens);
         router.route().handler(gate::admit);
         if (peer.spec().membership().isPrivate()) {
             router.route().handler(this::admitMember);
@@ -91,13 +94,16 @@ final class Routes {
         route(PeerRoutes.SUBMIT, gate::admitChange).handler(new SubmissionRoutes(peer)::submit);
         probes();
         route(PeerRoutes.EVENTS).handler(events::open);
+        route(PeerRoutes.FINAL_EVENTS)
+                .handler(context -> finalStreams.open(context, () -> Future.succeededFuture(true)));
+        proofs(new ProofRoutes(peer));
         route(PeerRoutes.DESCRIPTION).handler(StaticDocument.description()::answer);
         route(PeerRoutes.PAGE).handler(StaticDocument.status()::answer);
         paths.answerOthers();
         // Last, because it also matches /v1/peers/known.
         serve(PeerRoutes.REMOVE_PEER, changes::removePeer);
         paths.answerOthers();
-        problems();
+        ApiReply.problems(router, BODY_BYTES_MAX);
     }
 
     /**
@@ -132,6 +138,7 @@ final class Routes {
 
     void close() {
         events.close();
+        finalStreams.close();
         activity.close();
         finalityTimes.close();
         readiness.close();
@@ -150,12 +157,18 @@ final class Routes {
         serve(PeerRoutes.BLOCK, reads::block);
         serve(PeerRoutes.BRANCHES, reads::branches);
         serve(PeerRoutes.TRANSACTION, reads::transaction);
+        serve(PeerRoutes.NOTARISATIONS, reads::notarisations);
         serve(PeerRoutes.ACCOUNT, reads::account);
         serve(PeerRoutes.HISTORY, reads::history);
         serve(PeerRoutes.MEMPOOL, reads::mempool);
         serve(PeerRoutes.ACTIVITY, context -> activity.samples());
         serve(PeerRoutes.CERTIFICATE, context -> new CertificateRoute(peer).latest());
         serve(PeerRoutes.STAKE, new Stakes(peer)::stake);
+    }
+
+    private void proofs(ProofRoutes proofs) {
+        serve(PeerRoutes.PROOF, proofs::proof);
+        serve(PeerRoutes.WALLETS, context -> proofs.wallets());
     }
 
     private void members(MemberRoutes members) {
@@ -218,16 +231,5 @@ final class Routes {
         return method.equals(HttpMethod.POST) || method.equals(HttpMethod.PUT)
                 ? admitted.handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
                 : admitted;
-    }
-
-    private void problems() {
-        router.errorHandler(404, context -> ApiError.UNKNOWN_PATH.problem().answer(context));
-        router.errorHandler(
-                413,
-                context -> new Problem(413, "too-large", "Too large", "a body has at most " + BODY_BYTES_MAX + " bytes")
-                        .answer(context));
-        router.errorHandler(
-                400, context -> Problem.badRequest("see /openapi.yaml").answer(context));
-        router.errorHandler(500, context -> ApiReply.failure(context, context.failure()));
     }
 }

@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.ValidatorStep;
 
 /**
  * Finds transactions by id and the history of an address, on the chain it was last told to follow. While it is rebuilt,
@@ -65,6 +69,27 @@ public abstract class Index implements Closeable {
      */
     public abstract HistoryPage page(
             Address address, HistoryFilter filter, int count, ChainPosition before, boolean endsWithBlock);
+
+    /** The first notarisations of a document in the followed chain, oldest first. */
+    public abstract List<Location> notarisations(Hash document, int max);
+
+    /** Whether a block is indexed. */
+    public abstract boolean contains(Height height, Hash block);
+
+    /** The block of the followed chain at a height. */
+    public abstract Optional<Block> block(Height height);
+
+    /**
+     * The lowest height, from this one on, that may have a line in the history of an address; above {@link #height} if
+     * there is none.
+     */
+    public abstract Height nextWith(Address address, Height from);
+
+    /** Proves the transaction at a position to a client that has the header at a later height, or at the same. */
+    public abstract Optional<Inclusion> inclusion(ChainPosition position, Height last);
+
+    /** The changes of the validators, oldest first, from the last certificate that is no later than a slot on. */
+    public abstract List<ValidatorStep> steps(Slot since);
 
     /** The height of a damaged block that an answer has had to leave out since the previous call. */
     public abstract Optional<Height> takeUnreadable();

@@ -21,12 +21,13 @@
   }
 
   async function showBlock(ref) {
+    await loadWords();
     const found = await get('/v1/blocks/' + encodeURIComponent(ref));
     return {
       title: 'Block ' + found.height, steps: found.onBestChain ? progress(found, 'Made') : [], isSettled: found.status === 'final',
       facts: [['Status', plain(assuranceOf(found))], ...found.onBestChain ? [] : [['Made', plain(when(found.time))]], ['Id', full(found.id)], ['Parent', full(found.parent, found.height ? '#block/' + found.parent : undefined)], ['Made by', account(found.producer)]],
       heads: ['Transaction', 'What', 'From', 'Fee'],
-      items: found.transactions.map(one => [[short(one.id), 'short id', '#transaction/' + one.id], plain(deed(one)), [shortAddress(one.sender), 'short id', '#account/' + one.sender], [one.fee, 'short n']]),
+      items: found.transactions.map(one => [[short(one.id), 'short id', '#transaction/' + one.id], plain(deed(one)), [named(one.sender), 'short id', '#account/' + one.sender], [money(one.fee), 'short n']]),
       otherwise: 'No transactions.'
     };
   }
@@ -46,25 +47,27 @@
   }
 
   async function showTransaction(id) {
+    await loadWords();
     const found = await get('/v1/txs/' + id);
-    const optional = [['Reason', found.reason], ['Record', found.recordHex && !found.payment ? preview(found.recordHex) : undefined], ['Reference', found.reference], ['Nonce', found.nonce], ['Fee', found.fee], found.expiresAt ? ['Valid until', found.expiresAt] : ['Valid until block', found.expiry]];
+    const optional = [['Reason', found.reason], ['Record', found.recordHex && !found.payment ? preview(found.recordHex) : undefined], ['Reference', found.reference], ['Nonce', found.nonce], ['Fee', found.fee && money(found.fee)], ['SHA-256 of the file', found.notarised], found.expiresAt ? ['Valid until', found.expiresAt] : ['Valid until block', found.expiry]];
     return {
       title: 'Transaction ' + short(id), steps: found.status === 'dropped' ? [] : progress(found, 'In a block'), isSettled: found.status === 'final',
       facts: [['Status', plain(assuranceOf(found))], ['Id', full(id)], ...found.block ? [['Block', full(found.height, '#block/' + found.block)]] : [],
         ...found.sender ? [['From', account(found.sender)], ['What', plain(deed(found))]] : [], ...optional.filter(([, value]) => value !== undefined).map(([name, value]) => [name, plain(value)])],
       heads: ['Recipient', 'Amount'],
-      items: (found.payments || []).map(one => [account(one.to), [one.amount, 'short n']])
+      items: (found.payments || []).map(one => [account(one.to), [money(one.amount), 'short n']])
     };
   }
 
   async function showAccount(address, before) {
+    await loadWords();
     const [found, history] = await Promise.all([get('/v1/accounts/' + encodeURIComponent(address)), get('/v1/accounts/' + encodeURIComponent(address) + '/history?count=' + HISTORY_COUNT + (before ? '&before=' + before : ''))]);
     return {
-      title: 'Account', facts: [['Address', full(found.address)], ['Balance', plain(found.balance)], ['Transactions sent', plain(found.nonce)]],
+      title: 'Account', facts: [['Address', full(found.address)], ...words.names.has(found.address) ? [['Name', plain(named(found.address))]] : [], ['Balance', plain(money(found.balance))], ['Transactions sent', plain(found.nonce)]],
       heads: ['Time', 'Transaction', 'With', 'Sent', 'Received', 'Reference'],
       items: history.lines.map(one => [[when(one.time), 'short'], one.kind === 'reward' ? ['block reward', 'short', '#block/' + one.block] : [short(one.id), 'short id', '#transaction/' + one.id],
-        one.from ? [shortAddress(one.from), 'short id', '#account/' + one.from] : one.to ? [one.to.map(shortAddress).join(', '), 'long id', one.to.length === 1 ? '#account/' + one.to[0] : undefined] : [''],
-        [one.sent || '', 'short n'], [one.received || '', 'short n'], plain(one.reference || '')]),
+        one.from ? [named(one.from), 'short id', '#account/' + one.from] : one.to ? [one.to.map(named).join(', '), 'long id', one.to.length === 1 ? '#account/' + one.to[0] : undefined] : [''],
+        [one.sent ? money(one.sent) : '', 'short n'], [one.received ? money(one.received) : '', 'short n'], plain(one.reference || (one.notarised ? 'notarises ' + one.notarised : ''))]),
       otherwise: 'No transactions yet.', more: history.next && '#account/' + address + '/' + history.next
     };
   }
@@ -74,12 +77,18 @@
     return {title: 'Blocks', facts: [], heads: ['Height', 'Time', 'Id', 'Made by', 'Transactions', 'Status'], items: blocks.map(block), more: last && last.height > 1 && '#blocks/' + (last.height - 1)};
   }
 
-  /* A number is a height, 40 hexadecimal digits are a peer, 64 are a transaction or else a block, and everything else is an address. */
+  /* A number is a height, 40 hexadecimal digits are a peer, 64 are a transaction, a notarised file or else a block, and everything else is a name or an address. */
   async function resolve(text) {
     if (/^[0-9]+$/.test(text)) return '#block/' + text;
     if (/^[0-9a-f]{40}$/i.test(text)) return '#peer/' + text.toLowerCase();
-    if (!/^[0-9a-f]{64}$/i.test(text)) return '#account/' + text.toLowerCase();
+    if (!/^[0-9a-f]{64}$/i.test(text)) {
+      await loadWords();
+      const called = [...words.names].filter(([, name]) => name.toLowerCase() === text.toLowerCase());
+      return '#account/' + (called.length === 1 ? called[0][0] : text.toLowerCase());
+    }
     const isTransaction = await get('/v1/txs/' + text.toLowerCase()).then(() => true, error => error.status === UNAVAILABLE && get('/v1/blocks/' + text.toLowerCase()).then(() => false, () => true));
+    const [notarisation] = isTransaction ? [] : await get('/v1/notarisations/' + text.toLowerCase()).then(found => found.transactions, () => []);
+    if (notarisation) return '#transaction/' + notarisation.id;
     return (isTransaction ? '#transaction/' : '#block/') + text.toLowerCase();
   }
 

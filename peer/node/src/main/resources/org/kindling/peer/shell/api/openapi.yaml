@@ -303,6 +303,48 @@ paths:
       responses:
         "200": {description: "id: number of the fact since the start; event: verb; data: the schema Event", content: {text/event-stream: {schema: {type: string}}}}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/events/final:
+    get:
+      operationId: finalEvents
+      summary: "Final transactions in the order of the chain, as server-sent events; the header Last-Event-ID replaces 'after'"
+      parameters:
+        - {name: address, in: query, description: "Only transactions of these addresses, at most 16, separated by commas", schema: {type: string}}
+        - {name: kind, in: query, description: "Only these kinds, separated by commas", schema: {type: string}}
+        - {name: after, in: query, description: "The id of an event, or a height; by default the last final block", schema: {type: string}}
+      responses:
+        "200": {description: "id: the cursor; event: transaction, or position after each batch; data: the schema FinalEvent", content: {text/event-stream: {schema: {type: string}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/proof:
+    get:
+      operationId: proof
+      summary: "Accounts and transactions as of the latest certified block, with the changes of validators that lead to it"
+      parameters:
+        - {name: accounts, in: query, description: "At most 64 addresses, separated by commas", schema: {type: string}}
+        - {name: transactions, in: query, description: "At most 32 ids, separated by commas; those that are not final are left out", schema: {type: string}}
+        - {name: since, in: query, description: "The slot of the client's trust; by default 0", schema: {type: integer, minimum: 0}}
+        - {name: electorate, in: query, description: "The root of the electorate that the client trusts; without it the proof has the charter", schema: {type: string}}
+      responses:
+        "200": {description: "ProofMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/notarisations/{hash}:
+    get:
+      operationId: notarisations
+      summary: "The first ten notarisations of a document, oldest first"
+      parameters:
+        - {name: hash, in: path, required: true, description: "SHA-256 of the file", schema: {type: string, pattern: "^[0-9a-f]{64}$"}}
+      responses:
+        "200": {description: "Notarisations", content: {application/json: {schema: {$ref: "#/components/schemas/Notarisations"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/wallets:
+    get:
+      operationId: wallets
+      summary: "Where this peer and linked ones serve wallets"
+      responses:
+        "200": {description: "URLs", content: {application/json: {schema: {$ref: "#/components/schemas/Wallets"}}}}
   /livez:
     get:
       operationId: livez
@@ -368,6 +410,33 @@ components:
         verb: {type: string, description: "its name, such as accepted-block"}
         level: {type: string, enum: [debug, info, warn, error]}
         fields: {type: object, additionalProperties: {type: string}, description: "its values, all as text"}
+      additionalProperties: false
+    FinalEvent:
+      type: object
+      required: [cursor, height]
+      properties:
+        cursor: {type: string, description: "HEIGHT.INDEX, or HEIGHT for the end of a block; the same at every peer"}
+        height: {type: integer, minimum: 0}
+        block: {$ref: "#/components/schemas/Hash"}
+        time: {type: string, format: date-time}
+        kind: {type: string, enum: [payment, notarisation, inscription, stake, keys, administration]}
+        transaction: {$ref: "#/components/schemas/Transaction"}
+      additionalProperties: false
+    Notarisations:
+      type: object
+      required: [document, transactions]
+      properties: {document: {$ref: "#/components/schemas/Hash"}, transactions: {type: array, items: {$ref: "#/components/schemas/Standing"}}}
+      additionalProperties: false
+    Wallets:
+      type: object
+      required: [urls]
+      properties: {urls: {type: array, items: {type: string}}, link: {type: string, description: "opens the network in a wallet"}}
+      additionalProperties: false
+    Unit:
+      type: object
+      description: "How people write amounts: the last digits of the integer follow the decimal point"
+      required: [symbol, decimals]
+      properties: {symbol: {type: string}, decimals: {type: integer, minimum: 0}}
       additionalProperties: false
     Probe:
       type: object
@@ -509,7 +578,7 @@ components:
         network:
           type: object
           required: [id, name, addressPrefix]
-          properties: {id: {$ref: "#/components/schemas/Hash"}, name: {type: string}, addressPrefix: {type: string}}
+          properties: {id: {$ref: "#/components/schemas/Hash"}, name: {type: string}, addressPrefix: {type: string}, unit: {$ref: "#/components/schemas/Unit"}, fingerprint: {$ref: "#/components/schemas/Hash"}}
           additionalProperties: false
         node: {$ref: "#/components/schemas/Node"}
         endpoints: {type: array, items: {type: string}}
@@ -694,6 +763,8 @@ components:
         lastSeen: {type: string, format: date-time, description: "latest link, vote or peer record known here; absent if there is none, as for a wallet"}
         awaited: {type: boolean, description: "present for a validator that does not count before its first sign of life"}
         noticeDue: {type: string, format: date-time, description: "of an administrator that has had notice: from when on others can remove it"}
+        balance: {type: integer, minimum: 0}
+        namedIn: {type: string, pattern: "^[0-9a-f]{64}$", description: "the transaction that gave it its name"}
         freeBytes: {type: integer, minimum: 0, description: "what it may still write today without a fee; absent if there is no quota"}
       additionalProperties: false
     Members:
@@ -752,6 +823,8 @@ components:
         genesisSupply: {$ref: "#/components/schemas/Amount"}
         membership: {$ref: "#/components/schemas/MembershipRules"}
         rulesVersion: {type: integer, minimum: 1, description: "the version of the rules at the head"}
+        unit: {$ref: "#/components/schemas/Unit"}
+        fingerprint: {$ref: "#/components/schemas/Hash"}
         forkOf:
           type: object
           description: "the final block of another network whose balances and members this one inherits; else absent"
@@ -1067,6 +1140,8 @@ components:
         recovers: {$ref: "#/components/schemas/RecoveredAccount"}
         validatorReady: {type: string, pattern: "^[0-9a-f]{64}$", description: "of the first sign of life of an appointed validator"}
         secretRenewedBy: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a new secret: the administrator"}
+        renamed: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a new name: the member"}
+        newName: {type: string}
         inherited: {$ref: "#/components/schemas/InheritedPart"}
         expiresAt: {type: string, format: date-time, description: "the expiry, if it is a time: from 10^12 on it counts Unix milliseconds"}
         signedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the keys that have signed, unless that is the first key of the account alone"}
@@ -1145,6 +1220,8 @@ components:
         recovers: {$ref: "#/components/schemas/RecoveredAccount"}
         validatorReady: {type: string, pattern: "^[0-9a-f]{64}$", description: "of the first sign of life of an appointed validator"}
         secretRenewedBy: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a new secret: the administrator"}
+        renamed: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a new name: the member"}
+        newName: {type: string}
         inherited: {$ref: "#/components/schemas/InheritedPart"}
         expiresAt: {type: string, format: date-time, description: "the expiry, if it is a time: from 10^12 on it counts Unix milliseconds"}
         signedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the keys that have signed, unless that is the first key of the account alone"}
@@ -1229,6 +1306,7 @@ components:
               received: {$ref: "#/components/schemas/Amount"}
               from: {type: string, description: "sender of a received payment"}
               to: {type: array, minItems: 1, items: {type: string}, description: "recipients of sent payments, each once"}
+              notarised: {type: string, pattern: "^[0-9a-f]{64}$", description: "SHA-256 of a notarised file"}
               reference: {type: string, maxLength: 140, description: "what the payment is for, as its sender says; also of the transaction that stores it"}
               payment: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a transaction that stores a reference: the payment it belongs to"}
               cursor: {type: string, description: "position in the chain, for before"}

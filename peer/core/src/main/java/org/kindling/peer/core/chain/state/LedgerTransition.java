@@ -166,6 +166,28 @@ public final class LedgerTransition {
                 : new Result.Moved(new LedgerState(after.state(), supply, before.votes()));
     }
 
+    /**
+     * Follows the validators through a valid block, on a state without the balances of other accounts.
+     *
+     * @return empty unless the result is the electorate that the header names
+     */
+    public Optional<LedgerState> followValidators(LedgerState before, Block block) {
+        Content content = Content.of(block);
+        ActiveRules earlier = ActiveRules.of(before.accounts());
+        ActiveRules active = rulesOf(content, earlier, before.votes());
+        StateTrie stored = active.equals(earlier) ? before.accounts() : active.storedIn(before.accounts());
+        StateTransition.Result.Moved after =
+                accounts.applyToValidators(stored, content.height(), content.transactions());
+        // With the largest supply no rewards are paid.
+        return applyVotes(before, content, active, after, Amount.MAX)
+                .fold(Optional::of, fault -> Optional.<LedgerState>empty())
+                .filter(state -> state.votes().voters().equals(before.votes().voters())
+                        || state.votes()
+                                .voters()
+                                .root()
+                                .equals(block.header().ballot().electorate()));
+    }
+
     private boolean isValid(RuleChange change, LedgerState before, Height height) {
         return change.content().rules().version() <= RuleSet.LATEST_VERSION
                 && ruleChanges.isDue(change, before, Height.of(height.value() - 1))

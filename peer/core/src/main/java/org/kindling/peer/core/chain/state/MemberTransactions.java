@@ -71,6 +71,14 @@ public final class MemberTransactions {
                     ? Optional.empty()
                     : Optional.of(Fault.NOT_AWAITED);
         }
+        if (payload instanceof PayloadV2.Rename rename) {
+            if (!Members.status(accounts, sender).is(MemberRole.ADMIN)) {
+                return Optional.of(Fault.APPROVALS_MISSING);
+            }
+            return Members.status(accounts, rename.member()).role().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(Fault.NOT_A_MEMBER);
+        }
         if (!(payload instanceof PayloadV2.RenewSecret)) {
             return Optional.empty();
         }
@@ -212,6 +220,8 @@ public final class MemberTransactions {
             stakes.appoint(transaction.body().sender(), appointedStake);
         } else if (payload instanceof PayloadV2.RenewSecret renew) {
             Members.renew(accounts, renew.secret());
+        } else if (payload instanceof PayloadV2.Rename rename) {
+            Members.rename(accounts, rename.member(), transaction.id());
         }
     }
 

@@ -38,6 +38,7 @@ public final class Members {
     private static final byte NOTICE = 24;
     private static final Address RENEWALS = at((byte) 25, new byte[0]);
     private static final byte SECRET = 26;
+    private static final byte RENAMED = 27;
 
     /** The nonce of a member is this times the number of its changes, plus the code of its role. */
     private static final int ROLES = 4;
@@ -109,6 +110,11 @@ public final class Members {
     static void renew(StateChanges accounts, NetworkSecret secret) {
         accounts.setNonce(RENEWALS, accounts.account(RENEWALS).nonce() + 1);
         StoredBytes.write(accounts, Members::secretAt, secret.bytes());
+    }
+
+    /** Stores the first six bytes of the id, by which a wallet knows that no later transaction changed the name. */
+    static void rename(StateChanges accounts, PublicKey member, Hash transaction) {
+        accounts.setNonce(at(RENAMED, member.toArray()), transaction.bytes().longAt(0) >>> Short.SIZE);
     }
 
     private static Address secretAt(int index) {

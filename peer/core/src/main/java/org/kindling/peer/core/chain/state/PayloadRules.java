@@ -69,9 +69,15 @@ public final class PayloadRules {
     /** Applies a transaction without faults whose cost is already debited. */
     void apply(StateChanges accounts, StakeTransfer.Changes stakes, Transaction transaction, Height height) {
         Quota.apply(accounts, transaction);
-        staking.apply(accounts, stakes, transaction, height);
-        members.apply(accounts, stakes, transaction);
+        applyToValidators(accounts, stakes, transaction, height);
         KeyTransactions.apply(accounts, transaction);
         InheritanceRules.apply(accounts, transaction);
+    }
+
+    /** Applies only what decides who validates. */
+    void applyToValidators(
+            StateChanges accounts, StakeTransfer.Changes stakes, Transaction transaction, Height height) {
+        staking.apply(accounts, stakes, transaction, height);
+        members.apply(accounts, stakes, transaction);
     }
 }

@@ -151,4 +151,12 @@ public final class StateTransition {
         account.spend(cost);
         return Optional.empty();
     }
+
+    /** Applies the transactions of a valid block as far as they decide who validates; checks and pays nothing. */
+    Result.Moved applyToValidators(StateTrie parentState, Height height, List<Transaction> transactions) {
+        StateChanges changes = new StateChanges(parentState);
+        StakeTransfer.Changes stakes = new StakeTransfer.Changes();
+        transactions.forEach(transaction -> payloads.applyToValidators(changes, stakes, transaction, height));
+        return new Result.Moved(changes.applied(), stakes);
+    }
 }

@@ -6,6 +6,7 @@ import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.proof.AccountPath;
 
 /**
  * Merkle proof of the account of one address, or of its absence, against a state root.
@@ -33,34 +34,14 @@ public record AccountProof(List<Hash> siblings, List<Entry> end) {
      *     the proof is invalid
      */
     public Optional<Account> verify(Hash root, Address address) {
-        Hash key = address.stateKey();
-        if (!isEndOnPathOf(key) || !rootAbove(key).equals(root)) {
-            return Optional.empty();
-        }
-        boolean isHere = !end.isEmpty() && end.get(0).address().equals(address);
-        return Optional.of(isHere ? end.get(0).account() : Account.EMPTY);
+        return pathOf(address).verify(root);
     }
 
-    private boolean isEndOnPathOf(Hash key) {
-        for (Entry entry : end) {
-            Hash other = entry.address().stateKey();
-            for (int depth = 0; depth < siblings.size(); depth++) {
-                if (TrieNode.bit(key, depth) != TrieNode.bit(other, depth)) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    private Hash rootAbove(Hash key) {
-        Hash hash = end.isEmpty()
-                ? Hash.ZERO
-                : new TrieLeaf(end.get(0).address(), end.get(0).account()).hash();
-        for (int depth = siblings.size() - 1; depth >= 0; depth--) {
-            Hash sibling = siblings.get(depth);
-            hash = TrieNode.bit(key, depth) == 0 ? TrieBranch.join(hash, sibling) : TrieBranch.join(sibling, hash);
-        }
-        return hash;
+    /** This proof as clients get it. */
+    public AccountPath pathOf(Address address) {
+        return new AccountPath(
+                address,
+                siblings,
+                end.stream().findFirst().map(entry -> new AccountPath.Leaf(entry.address(), entry.account())));
     }
 }

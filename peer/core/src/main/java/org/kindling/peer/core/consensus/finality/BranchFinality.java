@@ -227,6 +227,11 @@ public final class BranchFinality {
         return voters().isSupermajority(List.of(validator));
     }
 
+    /** The electorate of a checkpoint that is no older than the justified one. */
+    public Electorate votersAt(Slot checkpoint) {
+        return draftOn(Hash.ZERO).electorateAt(checkpoint);
+    }
+
     /**
      * The validators that may make the next block, weighted by stake. Rationale: an absent validator loses voting
      * weight, but not its turns.

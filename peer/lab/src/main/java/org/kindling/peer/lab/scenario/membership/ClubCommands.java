@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
+import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.Slots;
@@ -18,6 +19,7 @@ import org.kindling.peer.lab.scenario.rules.RuleCommands;
 import org.kindling.peer.lab.scenario.rules.Treasury;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
@@ -93,6 +95,7 @@ final class ClubCommands {
                     change(role -> role != MemberRole.VALIDATOR_ADMIN, MemberRole.VALIDATOR_ADMIN);
                 case USE_TREASURY -> useTreasury();
                 case RENEW_SECRET -> renewSecret();
+                case RENAME -> rename();
                 case READMIT -> readmit();
                 case REPLACE_ADMIN -> replaceAdmin();
                 case REPEAT -> previous.ifPresent(decision -> decide(decision.key(), decision.role()));
@@ -222,6 +225,16 @@ final class ClubCommands {
             } else {
                 decide(treasury.firstKey(), Optional.of(MemberRole.MEMBER));
             }
+        }
+
+        private void rename() {
+            KeyPair sender = approvers(/* isCritical= */ false).get(0);
+            LabPeer named = step.target(club.machines()).orElseThrow();
+            Payload payload = new PayloadV2.Rename(named.plan().key().publicKey(), "name " + step.target());
+            club.submissions().submit(place, sender, view.nextNonce(Address.of(sender.publicKey())), payload);
+            club.simulation()
+                    .instruct(place, new Instruction.ServeWallets(new WalletUrl("http://peer-" + place.index())));
+            note(named + " is renamed");
         }
 
         private void renewSecret() {

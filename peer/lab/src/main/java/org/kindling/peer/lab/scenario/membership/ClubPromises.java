@@ -16,6 +16,7 @@ import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.core.chain.state.MemberTransactions;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.scenario.ProofFromFounders;
 import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.measure.Contradictions;
 import org.kindling.protocol.crypto.PublicKey;
@@ -47,6 +48,7 @@ final class ClubPromises {
     void expectAll() {
         Instant since = simulation.now().minus(Slots.of(FRESH_SLOTS));
         expect(() -> stall(since).or(this::firstBroken));
+        ProofFromFounders.fault(ledger()).ifPresent(fault -> club.run().expect(false, fault));
     }
 
     /** Waits until a block that is made from now on is final; this needs only enough machines. */

@@ -57,6 +57,8 @@ public record ClubStep(Kind kind, int target, int place, boolean isAtOnce) {
         USE_TREASURY(8),
         /** Gives the network a new secret for trackers. */
         RENEW_SECRET(3),
+        /** An administrator renames any key, and its peer tells where it serves wallets. */
+        RENAME(3),
         /** Upgrades the network, or changes its rest and its quota. */
         CHANGE_RULES(7),
         /** Excludes the validators that do not vote while finality is stalled. */

@@ -17,6 +17,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Seal;
+import org.kindling.protocol.proof.Charter;
 
 /** The network and its blocks. */
 public final class ChainAnswers {
@@ -44,7 +45,9 @@ public final class ChainAnswers {
                                 inherited.parts()
                                         - view.account(Address.of(
                                                         inherited.executor().publicKey()))
-                                                .nonce())));
+                                                .nonce())),
+                Optional.of(spec.unit()),
+                Optional.of(Charter.of(spec).fingerprint()));
     }
 
     public static HeadAnswer head(PeerView view) {

@@ -24,6 +24,7 @@ import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -170,6 +171,10 @@ public final class LedgerAnswers {
                 line.from().map(this::address),
                 stored.map(PaymentReference::text).or(line::reference),
                 stored.map(PaymentReference::payment),
-                recipients.isEmpty() ? Optional.empty() : Optional.of(recipients));
+                recipients.isEmpty() ? Optional.empty() : Optional.of(recipients),
+                line.transaction()
+                        .map(transaction -> transaction.body().payload())
+                        .filter(Payload.Notarisation.class::isInstance)
+                        .map(payload -> ((Payload.Notarisation) payload).document()));
     }
 }

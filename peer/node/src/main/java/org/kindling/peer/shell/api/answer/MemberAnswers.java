@@ -84,7 +84,8 @@ public final class MemberAnswers {
                 provenance,
                 ifTrue(known.isAwaited()),
                 Times.ifSet(known.noticeDueMillis()),
-                view.freeBytes(key).stream().boxed().findFirst());
+                view.freeBytes(key).stream().boxed().findFirst(),
+                Optional.of(view.account(Address.of(key)).balance().units()));
     }
 
     private static Optional<Boolean> ifTrue(boolean value) {

@@ -11,6 +11,7 @@ import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.KeyRecovery;
+import org.kindling.protocol.membership.MemberName;
 
 /** Summarises the payload of a transaction. */
 record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements Payload.Cases<PayloadSummary> {
@@ -70,6 +71,9 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
     public PayloadSummary ofVersion2(PayloadV2 payload) {
         if (payload instanceof PayloadV2.SetKeys change) {
             return new PayloadSummary.SetKeys(KeysSummary.of(change.keys()));
+        }
+        if (payload instanceof PayloadV2.Rename rename) {
+            return new PayloadSummary.Rename(rename.member(), MemberName.shown(rename.name()));
         }
         if (payload instanceof PayloadV2.RecoverKeys recover) {
             KeyRecovery.Content content = recover.recovery().content();

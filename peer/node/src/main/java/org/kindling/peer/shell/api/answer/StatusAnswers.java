@@ -12,6 +12,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.proof.Charter;
 
 /** The status of a peer. */
 public final class StatusAnswers {
@@ -25,7 +26,12 @@ public final class StatusAnswers {
         Optional<AbsentKey> absent = peer.absentKey();
         Optional<PeerAccess.DiskHealth> disk = peer.diskHealth();
         return new StatusAnswer(
-                new StatusAnswer.Network(view.network(), spec.name(), spec.addressPrefix()),
+                new StatusAnswer.Network(
+                        view.network(),
+                        spec.name(),
+                        spec.addressPrefix(),
+                        Optional.of(view.spec().unit()),
+                        Optional.of(Charter.of(view.spec()).fingerprint())),
                 view.node(),
                 view.self().endpoints().stream().map(Object::toString).toList(),
                 ChainAnswers.head(view),

@@ -79,6 +79,12 @@ public enum ApiError {
             "the answer needs block %s, which is damaged on this peer's disk and is fetched from other peers; try again later, or ask another peer",
             "height"),
     UNDECIDED(Problem::unavailable, "no verdict yet; it may still be accepted: look at /v1/txs/%s"),
+    NO_FINAL_STATE(
+            Problem::unavailable,
+            "this peer cannot prove a final block now; try again in a few slots, or ask another peer"),
+    NO_FINALITY(
+            Problem::notFound,
+            "this network has no validators, so no transaction becomes final; read histories and wait for depth"),
     TOO_MANY_READERS(Problem::unavailable, "%s clients read the event stream already; close one");
 
     private final Function<String, Problem> kind;

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -71,5 +72,17 @@ public final class ApiReply {
                 Problem.printable(context.request().path()),
                 error);
         return new Problem(500, "internal", "Internal error", "this is a bug; the peer's log has the details");
+    }
+
+    /** Makes a router answer its own errors as problems. */
+    public static void problems(Router router, int bodyBytesMax) {
+        router.errorHandler(404, context -> ApiError.UNKNOWN_PATH.problem().answer(context));
+        router.errorHandler(
+                413,
+                context -> new Problem(413, "too-large", "Too large", "a body has at most " + bodyBytesMax + " bytes")
+                        .answer(context));
+        router.errorHandler(
+                400, context -> Problem.badRequest("see /openapi.yaml").answer(context));
+        router.errorHandler(500, context -> failure(context, context.failure()));
     }
 }

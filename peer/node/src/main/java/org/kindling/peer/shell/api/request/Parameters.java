@@ -6,11 +6,13 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.json.Json;
@@ -143,6 +145,31 @@ public final class Parameters {
         return Set.copyOf(Arrays.asList(text.split(",")));
     }
 
+    /** Addresses in the query, separated by commas. */
+    public static List<Address> addresses(RoutingContext context, String name, String prefix, int max) {
+        return items(context, name, max).stream()
+                .map(text -> address(name, text, prefix))
+                .toList();
+    }
+
+    /** Hashes in the query, separated by commas. */
+    public static List<Hash> hashes(RoutingContext context, String name, int max) {
+        return items(context, name, max).stream()
+                .map(text -> hash(name, text, "a hash"))
+                .toList();
+    }
+
+    private static List<String> items(RoutingContext context, String name, int max) {
+        String text = context.queryParams().get(name);
+        List<String> items = text == null
+                ? List.of()
+                : Stream.of(text.split(",", -1)).distinct().toList();
+        if (items.size() > max) {
+            throw bad(name, name + " has at most " + max + " items, separated by commas");
+        }
+        return items;
+    }
+
     /** The height in a block reference, which is either a height on the best chain or a block id. */
     public static Optional<Height> heightIn(String reference) {
         return NUMBER.matcher(reference).matches()
@@ -152,7 +179,10 @@ public final class Parameters {
 
     /** A hash in the path. */
     public static Hash hash(RoutingContext context, String name, String what) {
-        String text = context.pathParam(name);
+        return hash(name, context.pathParam(name), what);
+    }
+
+    private static Hash hash(String name, String text, String what) {
         if (!HASH.matcher(text).matches()) {
             throw bad(name, "'" + Problem.printable(text) + "' is not " + what + ": 64 hex digits in lower case");
         }
@@ -161,11 +191,14 @@ public final class Parameters {
 
     /** The address in the path. */
     public static Address address(RoutingContext context, String prefix) {
-        String text = context.pathParam("address");
+        return address("address", context.pathParam("address"), prefix);
+    }
+
+    private static Address address(String name, String text, String prefix) {
         try {
             return Address.parse(prefix, text);
         } catch (MalformedException e) {
-            throw bad("address", Problem.printable(text) + ": " + e.getMessage());
+            throw bad(name, Problem.printable(text) + ": " + e.getMessage());
         }
     }
 

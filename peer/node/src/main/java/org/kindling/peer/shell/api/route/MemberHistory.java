@@ -76,7 +76,8 @@ final class MemberHistory {
                             earlier == null ? Optional.of(Origin.INVITATION) : earlier.origin(),
                             Optional.of(MemberName.shown(grant.content().name())),
                             Optional.of(grant.content().invitation()),
-                            Optional.of(line.time())));
+                            Optional.of(line.time()),
+                            Optional.of(transaction.id())));
         } else if (transaction.body().payload() instanceof PayloadV2.Inherit inherit) {
             for (Inheritance.Member member : inherit.part().members()) {
                 origins.putIfAbsent(
@@ -85,8 +86,12 @@ final class MemberHistory {
                                 Optional.of(Origin.FORK),
                                 Optional.of(MemberName.shown(member.name())),
                                 Optional.empty(),
-                                Optional.of(line.time())));
+                                Optional.of(line.time()),
+                                Optional.of(transaction.id())));
             }
+        } else if (transaction.body().payload() instanceof PayloadV2.Rename rename) {
+            origins.computeIfPresent(
+                    rename.member(), (key, known) -> known.named(MemberName.shown(rename.name()), transaction.id()));
         } else if (transaction.body().payload() instanceof Payload.ChangeMember change) {
             MemberChange.Content content = change.change().content();
             Provenance known = origins.computeIfAbsent(content.member(), withdrawn -> Provenance.NONE);
@@ -97,14 +102,17 @@ final class MemberHistory {
                                 Optional.of(Origin.PROMOTION),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(line.time())));
+                                Optional.of(line.time()),
+                                Optional.empty()));
             }
         }
     }
 
     private void found(PublicKey founder, Origin origin) {
         origins.putIfAbsent(
-                founder, new Provenance(Optional.of(origin), Optional.empty(), Optional.empty(), Optional.empty()));
+                founder,
+                new Provenance(
+                        Optional.of(origin), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     List<MemberAnswer> members(PeerView view) {

@@ -21,6 +21,7 @@ import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.api.link.KnownPeersAnswer;
 import org.kindling.api.link.PeersAnswer;
 import org.kindling.api.status.StatusAnswer;
+import org.kindling.api.wallet.NotarisationsAnswer;
 import org.kindling.peer.boundary.HistoryStatus;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.boundary.PeerView;
@@ -51,6 +52,8 @@ import org.kindling.protocol.ledger.TwoVotes;
 public final class ReadHandlers {
     /** Enough to see whose votes are missing, in all but the largest networks. */
     private static final int VALIDATORS_MAX = 1_000;
+
+    private static final int NOTARISATIONS_MAX = 10;
 
     private final PeerAccess peer;
     private final LedgerAnswers ledger;
@@ -233,7 +236,21 @@ public final class ReadHandlers {
 
     /** Pending here, or in a block. */
     public Future<TransactionAnswer> transaction(RoutingContext context) {
-        Hash id = Parameters.hash(context, "id", "a transaction id");
+        return transaction(Parameters.hash(context, "id", "a transaction id"));
+    }
+
+    /** The first notarisations of a document that are in blocks. */
+    public Future<NotarisationsAnswer> notarisations(RoutingContext context) {
+        Hash document = Parameters.hash(context, "hash", "the SHA-256 of a file");
+        return IndexAnswer.complete(
+                        peer, index -> index.notarisations(document, NOTARISATIONS_MAX), (view, found) -> found.value())
+                .compose(found -> Future.all(found.stream()
+                        .map(location -> transaction(location.transaction().id()))
+                        .toList()))
+                .map(all -> new NotarisationsAnswer(document, all.list()));
+    }
+
+    private Future<TransactionAnswer> transaction(Hash id) {
         return lookup.of(id)
                 .map(found -> found.orElseThrow(() -> ApiError.UNKNOWN_TRANSACTION.rejection(id.hex())))
                 .compose(found ->

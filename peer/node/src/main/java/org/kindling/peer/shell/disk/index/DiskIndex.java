@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.storage.FrozenChain;
@@ -37,7 +39,10 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.ValidatorStep;
 
 /**
  * The {@link Index} in files beside the block log.
@@ -67,6 +72,7 @@ public final class DiskIndex extends Index {
 
     private final Path directory;
     private final BlockLog blocks;
+    private final NetworkSpec spec;
     private final Amount reward;
     private final VoteRewards votes;
     private final CleanShutdownMark mark;
@@ -76,6 +82,7 @@ public final class DiskIndex extends Index {
     private final Executor readers;
     private CleanShutdownMark.Reach reach = CleanShutdownMark.Reach.NOTHING;
     private @Nullable IndexTables tables;
+    private @Nullable ValidatorSteps steps;
     private Optional<Block> latestRead = Optional.empty();
     private Optional<Height> unreadable = Optional.empty();
 
@@ -101,6 +108,7 @@ public final class DiskIndex extends Index {
         PrivateFiles.createDirectory(directory);
         this.directory = directory;
         this.blocks = blocks;
+        this.spec = spec;
         this.reward = spec.blockReward();
         this.votes = new VoteRewards(spec);
         this.reports = reports;
@@ -222,6 +230,7 @@ public final class DiskIndex extends Index {
         for (Transaction transaction : block.transactions()) {
             ChainPosition position = new ChainPosition(block.height(), index++);
             opened.addPlace(transaction.id(), position);
+            document(transaction).ifPresent(document -> opened.addPlace(document, position));
             Optional<PaymentReference> reference = PaymentReference.in(transaction);
             if (reference.isPresent()) {
                 opened.addReference(reference.get().payment(), transaction.sender(), position);
@@ -229,10 +238,27 @@ public final class DiskIndex extends Index {
         }
         HistoryLines.forEachPosition(block, reward, votes.of(block), opened::addLine);
         opened.putBlock(block.height().value(), block.id());
+        new HistoryNodes(opened).added(block.header());
+        steps(opened).ifPresent(known -> known.added(block));
         reach = new CleanShutdownMark.Reach(block.height().value(), block.id());
     }
 
+    /** Empty in a network without validators. */
+    private Optional<ValidatorSteps> steps(IndexTables opened) {
+        if (steps == null && spec.voting().isOn()) {
+            steps = new ValidatorSteps(spec, opened, blocks::block);
+        }
+        return Optional.ofNullable(steps);
+    }
+
+    private static Optional<Hash> document(Transaction transaction) {
+        return transaction.body().payload() instanceof Payload.Notarisation notarisation
+                ? Optional.of(notarisation.document())
+                : Optional.empty();
+    }
+
     private void removeAbove(IndexTables opened, long height) {
+        steps(opened).ifPresent(known -> known.removeAbove(height));
         opened.removePositions(height + 1);
         while (reach.height() > height) {
             Optional<Block> block = blocks.block(reach.block(), reach.height());
@@ -249,6 +275,7 @@ public final class DiskIndex extends Index {
     private void removeForgotten(IndexTables opened) {
         opened.removePositions(path.fork() + 1);
         opened.removeReferences(path.fork() + 1);
+        steps(opened).ifPresent(known -> known.removeAbove(path.fork()));
         while (reach.height() > path.fork()) {
             removeLast(opened);
         }
@@ -273,23 +300,97 @@ public final class DiskIndex extends Index {
 
     @Override
     public synchronized Optional<Location> transaction(Hash id) {
-        for (ChainPosition position : ask(opened -> opened.places(id)).orElse(List.of())) {
+        return find(id, transaction -> transaction.id().equals(id), 1).stream().findFirst();
+    }
+
+    @Override
+    public synchronized List<Location> notarisations(Hash document, int max) {
+        return find(document, transaction -> document(transaction).equals(Optional.of(document)), max);
+    }
+
+    /** Oldest first. */
+    private List<Location> find(Hash key, Predicate<Transaction> isMeant, int max) {
+        List<ChainPosition> places = ask(opened -> opened.places(key)).orElse(List.of());
+        List<Location> found = new ArrayList<>();
+        for (int i = places.size() - 1; i >= 0 && found.size() < max; i--) {
+            ChainPosition position = places.get(i);
             Optional<Block> block = blockAt(position.height());
-            if (block.isPresent()) {
-                Optional<Transaction> found = block.get().transactions().stream()
-                        .skip(position.index())
-                        .findFirst();
-                if (found.filter(transaction -> transaction.id().equals(id)).isPresent()) {
-                    return Optional.of(new Location(position, block.get().id(), found.get()));
-                }
-                if (found.filter(other -> IndexTables.key(other.id()) == IndexTables.key(id))
-                        .isEmpty()) {
-                    rebuild("it contained a wrong position of a transaction");
-                    return Optional.empty();
-                }
+            Optional<Location> there = block.flatMap(read -> location(read, position.index()));
+            if (there.map(Location::transaction).filter(isMeant).isPresent()) {
+                found.add(there.get());
+            } else if (block.isPresent()
+                    && there.filter(other -> hasKey(other.transaction(), key)).isEmpty()) {
+                rebuild("it contained a wrong position of a transaction");
+                return List.of();
             }
         }
-        return Optional.empty();
+        return found;
+    }
+
+    private static boolean hasKey(Transaction transaction, Hash key) {
+        return Stream.concat(Stream.of(transaction.id()), document(transaction).stream())
+                .anyMatch(own -> IndexTables.key(own) == IndexTables.key(key));
+    }
+
+    private static Optional<Location> location(Block block, int index) {
+        return index < block.transactions().size()
+                ? Optional.of(new Location(
+                        new ChainPosition(block.height(), index),
+                        block.id(),
+                        block.transactions().get(index)))
+                : Optional.empty();
+    }
+
+    @Override
+    public synchronized Optional<Inclusion> inclusion(ChainPosition position, Height last) {
+        if (position.height().isAbove(last) || last.value() - 1 > reach.height()) {
+            return Optional.empty();
+        }
+        Optional<List<Hash>> history = position.height().equals(last)
+                ? Optional.of(List.of())
+                : ask(opened -> new HistoryNodes(opened).path(position.height().value(), last.value()));
+        return blockAt(position.height())
+                .flatMap(block -> history.map(siblings -> Inclusion.of(block, position.index(), siblings)));
+    }
+
+    @Override
+    public synchronized List<ValidatorStep> steps(Slot since) {
+        return ask(opened -> steps(opened).map(known -> known.since(since)).orElse(List.of()))
+                .orElse(List.of());
+    }
+
+    @Override
+    public synchronized boolean contains(Height height, Hash block) {
+        return height.isGenesis()
+                || ask(opened -> opened.blockAt(height.value()).equals(Optional.of(block)))
+                        .orElse(false);
+    }
+
+    @Override
+    public synchronized Optional<Block> block(Height height) {
+        return blockAt(height);
+    }
+
+    @Override
+    public synchronized Height nextWith(Address address, Height from) {
+        long low = from.value();
+        long high = reach.height() + 1;
+        // Lines are found downwards. Invariant: none in [from, low), and one at 'high' unless that is above the end.
+        for (long width = 1; low < high; width *= 2) {
+            long until = Math.min(low + width, (low + high) / 2 + 1);
+            ChainPosition end = new ChainPosition(Height.of(until), 0);
+            long last = ask(opened -> opened.linesBefore(address, end, 1)).orElse(List.of()).stream()
+                    .mapToLong(position -> position.height().value())
+                    .findFirst()
+                    .orElse(-1);
+            if (last < low) {
+                low = until;
+            } else {
+                high = last;
+            }
+            width = Math.min(width, reach.height());
+        }
+        return Height.of(low);
     }
 
     @Override
@@ -511,6 +612,7 @@ public final class DiskIndex extends Index {
     private boolean closeTables(Consumer<IndexTables> closing) {
         IndexTables opened = tables;
         tables = null;
+        steps = null;
         if (opened == null) {
             return false;
         }
@@ -536,7 +638,13 @@ public final class DiskIndex extends Index {
      */
     @Override
     public synchronized void close() {
-        if (closeTables(IndexTables::close) && !isClosed) {
+        ValidatorSteps followed = steps;
+        boolean isWritten = closeTables(opened -> {
+            try (opened) {
+                Optional.ofNullable(followed).ifPresent(ValidatorSteps::save);
+            }
+        });
+        if (isWritten && !isClosed) {
             try {
                 mark.set(reach);
             } catch (IOException e) {

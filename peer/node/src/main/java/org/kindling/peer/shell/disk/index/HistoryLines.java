@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.Members;
@@ -24,7 +25,7 @@ import org.kindling.protocol.ledger.Transaction;
  * <p>Stake that is locked or withdrawn also has a line at its {@link Bond} address. Rationale: the history of a
  * validator's own address is full of rewards; unstaked amounts are easy to find among the few lines of the bond.
  */
-final class HistoryLines {
+public final class HistoryLines {
     /** One line in the history of one address. */
     record Line(Address address, HistoryLine entry) {}
 
@@ -168,6 +169,9 @@ final class HistoryLines {
                 flows.putIfAbsent(
                         Address.of(recover.recovery().content().account()), new Flow(Amount.ZERO, Amount.ZERO));
             }
+            if (payload instanceof PayloadV2.Rename) {
+                return registered();
+            }
             if (!(payload instanceof PayloadV2.Inherit inherit)) {
                 return flows;
             }
@@ -185,5 +189,10 @@ final class HistoryLines {
             flows.put(Members.REGISTRY, new Flow(Amount.ZERO, Amount.ZERO));
             return flows;
         }
+    }
+
+    /** The addresses in whose histories a transaction appears. */
+    public static Set<Address> addresses(Transaction transaction) {
+        return flows(transaction).keySet();
     }
 }

@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.ChainPosition;
@@ -22,10 +24,14 @@ import org.mapdb.Serializer;
 /**
  * The tables of the index in two MapDB files, with keys and values as big-endian bytes.
  * <ul>
- * <li>{@code transactions.db}, {@code places}: the positions of transactions, by the first 8 bytes of their ids
+ * <li>{@code transactions.db}, {@code places}: the positions of transactions, by the first 8 bytes of their ids,
+ * and of notarisations also by those of their documents
  * <li>{@code transactions.db}, {@code references}: transaction id of a payment, address of its sender (20) → height
  * (8), index (4) of the first transaction that stores a reference for it
  * <li>{@code transactions.db}, {@code spine}: height (8) → block id (32), the indexed chain
+ * <li>{@code transactions.db}, {@code nodes}: level (1), first height (8) → hash, see {@link HistoryNodes}
+ * <li>{@code transactions.db}, {@code steps} and {@code validators}: position → step, and one image, see
+ * {@link ValidatorSteps}
  * <li>{@code histories.db}, {@code lines}: the positions of history lines, by the first 8 bytes of their addresses
  * </ul>
  *
@@ -50,6 +56,9 @@ final class IndexTables implements Closeable {
     private final PositionTable places;
     private final BTreeMap<byte[], byte[]> references;
     private final BTreeMap<byte[], byte[]> spine;
+    private final BTreeMap<byte[], byte[]> nodes;
+    private final BTreeMap<byte[], byte[]> steps;
+    private final BTreeMap<byte[], byte[]> validators;
     private final PositionTable lines;
 
     private IndexTables(DB transactionsFile, DB historiesFile) {
@@ -58,6 +67,9 @@ final class IndexTables implements Closeable {
         this.places = new PositionTable(transactionsFile, "places", PLACES_GATHERED_MAX);
         this.references = table(transactionsFile, "references");
         this.spine = table(transactionsFile, "spine");
+        this.nodes = table(transactionsFile, "nodes");
+        this.steps = table(transactionsFile, "steps");
+        this.validators = table(transactionsFile, "validators");
         this.lines = new PositionTable(historiesFile, "lines", LINES_GATHERED_MAX);
     }
 
@@ -116,6 +128,42 @@ final class IndexTables implements Closeable {
 
     void removeBlock(long height) {
         spine.remove(heightKey(height));
+    }
+
+    Hash node(int level, long from) {
+        return Hash.of(Objects.requireNonNull(nodes.get(nodeKey(level, from)), "a node of the history is missing"));
+    }
+
+    void putNode(int level, long from, Hash node) {
+        nodes.put(nodeKey(level, from), node.toArray());
+    }
+
+    private static byte[] nodeKey(int level, long from) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put((byte) level)
+                .putLong(from)
+                .array();
+    }
+
+    void putStep(ChainPosition position, byte[] step) {
+        steps.put(bytes(position), step);
+    }
+
+    Iterator<byte[]> stepsDownwards() {
+        return steps.descendingValueIterator();
+    }
+
+    /** Removes the steps in all blocks from this height on. */
+    void removeSteps(long height) {
+        List.copyOf(steps.tailMap(heightKey(height)).keySet()).forEach(steps::remove);
+    }
+
+    Optional<byte[]> validatorImage() {
+        return Optional.ofNullable(validators.get(heightKey(0)));
+    }
+
+    void putValidatorImage(byte[] image) {
+        validators.put(heightKey(0), image);
     }
 
     /** The positions of this transaction and of others with the same key, newest first. */

@@ -1,4 +1,4 @@
-package org.kindling.cli.member;
+package org.kindling.cli.member.invitation;
 
 import java.time.Instant;
 import java.util.List;
@@ -17,11 +17,11 @@ import org.kindling.protocol.membership.MemberRole;
  * @param lastHeight the last block in which it can be used, or its {@link #expiry}
  * @param name may be empty
  */
-record KnownInvitation(
+public record KnownInvitation(
         PublicKey key, MemberRole role, int uses, long lastHeight, String name, List<PublicKey> approvedBy) {
 
     /** Whether an invitation admits members, and why not. */
-    enum State {
+    public enum State {
         OPEN,
         /** Too few of its signers are administrators: not yet enough, or one was removed. */
         APPROVALS_MISSING,
@@ -30,12 +30,12 @@ record KnownInvitation(
         WITHDRAWN;
 
         /** Whether it admits members, now or after an approval. */
-        boolean isPending() {
+        public boolean isPending() {
             return this == OPEN || this == APPROVALS_MISSING;
         }
     }
 
-    static KnownInvitation of(Grant grant) {
+    public static KnownInvitation of(Grant grant) {
         Grant.Content content = grant.content();
         return new KnownInvitation(
                 content.invitation(),
@@ -47,7 +47,7 @@ record KnownInvitation(
     }
 
     /** Empty if it has no role that this release knows. */
-    static Optional<KnownInvitation> of(MembersAnswer.Invitation used) {
+    public static Optional<KnownInvitation> of(MembersAnswer.Invitation used) {
         return used.role()
                 .role()
                 .map(role -> new KnownInvitation(
@@ -60,12 +60,12 @@ record KnownInvitation(
     }
 
     /** Empty if it expires with a block. */
-    Optional<Instant> expiry() {
+    public Optional<Instant> expiry() {
         return lastHeight >= Grant.TIME_MIN ? Optional.of(Instant.ofEpochMilli(lastHeight)) : Optional.empty();
     }
 
     /** As the API has it. */
-    MembersAnswer.Invitation json() {
+    public MembersAnswer.Invitation json() {
         return new MembersAnswer.Invitation(key, RoleName.of(role), uses, lastHeight, name, approvedBy);
     }
 }

@@ -1,4 +1,4 @@
-package org.kindling.cli.member;
+package org.kindling.cli.member.invitation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,17 +23,17 @@ import org.kindling.files.TextFile;
  * <p>Rationale: the ledger learns of an invitation only when it is used. Lines are only appended, so commands at the
  * same time lose none, and a line that a crash has cut is skipped.
  */
-record InvitationRecords(Path file) {
+public record InvitationRecords(Path file) {
 
     /** About 50,000 invitations. */
     private static final int BYTES_MAX = 16 << 20;
 
-    static InvitationRecords in(Path data) {
+    public static InvitationRecords in(Path data) {
         return new InvitationRecords(data.resolve("invitations.jsonl"));
     }
 
     /** Oldest first; an invitation has another line for each approval. */
-    List<KnownInvitation> read() throws IOException {
+    public List<KnownInvitation> read() throws IOException {
         try {
             // Not decoded strictly, because a crash may have cut a line within a character.
             byte[] content = TextFile.bytes(file, BYTES_MAX);
@@ -46,7 +46,7 @@ record InvitationRecords(Path file) {
         }
     }
 
-    static Optional<KnownInvitation> parse(String line) {
+    public static Optional<KnownInvitation> parse(String line) {
         try {
             return KnownInvitation.of(Json.read(line, MembersAnswer.Invitation.class));
         } catch (MalformedJsonException cut) {
@@ -54,7 +54,7 @@ record InvitationRecords(Path file) {
         }
     }
 
-    void add(KnownInvitation invitation) throws IOException {
+    public void add(KnownInvitation invitation) throws IOException {
         try (FileChannel channel = FileAccess.open(
                 file,
                 NewFile.PRIVATE,

@@ -1,0 +1,99 @@
+package org.kindling.cli.member;
+
+import org.kindling.api.PeerRoutes;
+import org.kindling.cli.option.LedgerText;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.membership.MemberName;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling member rename}. */
+@Command(
+        name = "rename",
+        description = "Give a member another name, by which commands and wallets pay it.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling member rename club/founder.wallet Treasurer --admin-key club/founder.wallet --data me")
+final class MemberRenameCommand implements Runnable {
+    @Parameters(
+            index = "0",
+            paramLabel = "MEMBER",
+            description = "Its name, key, address, wallet file or data directory.")
+    private String member;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "NAME",
+            converter = LedgerText.class,
+            description = "The new name; all members can read it.")
+    private String name;
+
+    @Mixin
+    private Printer printer;
+
+    @Mixin
+    private AdminOption admin;
+
+    @Mixin
+    private PeerOption peer;
+
+    @Mixin
+    private TokenOption token;
+
+    @Mixin
+    private FeeOption price;
+
+    @Mixin
+    private WaitTargetOption waiting;
+
+    private record Output(Hash id, PublicKey member, String name) {}
+
+    @Override
+    public void run() {
+        KeyPair sender = admin.keys(peer).get(0);
+        Roster roster = Roster.of(peer, printer);
+        Sending.requireSecondRules(peer.read(PeerRoutes.NETWORK), "a new name");
+        waiting.requireReachable(peer);
+        PublicKey key = new MemberNames(roster, /* areInvitationsMeant= */ false).resolve(member);
+        Payload payload = payload(key);
+        for (PublicKey other : roster.members()) {
+            if (!name.isEmpty()
+                    && !other.equals(key)
+                    && roster.role(other).isPresent()
+                    && MemberName.isSame(roster.name(other), name)) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                roster.label(other) + " has this name; nothing was signed; choose another one")
+                        .because("name-taken");
+            }
+        }
+        Hash id = admin.exclusively(() -> price.send(sender, payload, peer, token))
+                .id();
+        try {
+            waiting.untilReported(id, peer, printer);
+        } finally {
+            printer.result(new Output(id, key, name), id.hex());
+        }
+    }
+
+    private Payload payload(PublicKey key) {
+        try {
+            return new PayloadV2.Rename(key, MemberName.stored(name));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "NAME: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package org.kindling.cli.network;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.LedgerText;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.protocol.Unit;
+import org.kindling.protocol.ledger.NetworkSpec;
+import picocli.CommandLine.Option;
+
+/** How people write the amounts of a new network. */
+public final class UnitOption {
+    @Option(
+            names = "--unit",
+            paramLabel = "SYMBOL",
+            converter = LedgerText.class,
+            description = "Symbol of amounts, such as EUR (default: none).")
+    private String symbol = "";
+
+    @Option(
+            names = "--decimals",
+            paramLabel = "N",
+            description =
+                    "Digits after the decimal point of amounts; they can never be changed (default: 2 with 'init', otherwise 0).")
+    private @Nullable Integer decimals;
+
+    /** The same choice for another command line. */
+    public List<String> arguments(int defaultDecimals) {
+        return List.of("--unit=" + symbol, "--decimals=" + (decimals == null ? defaultDecimals : decimals));
+    }
+
+    NetworkSpec applyTo(NetworkSpec network) {
+        Unit unit;
+        try {
+            unit = new Unit(symbol, decimals == null ? 0 : decimals);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "--unit, --decimals: " + e.getMessage(), e);
+        }
+        if (!unit.equals(Unit.PLAIN) && !network.firstRules().isSecondOrLater()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "earlier releases know no unit; leave out --rules, or --unit and --decimals");
+        }
+        return network.with(unit);
+    }
+}

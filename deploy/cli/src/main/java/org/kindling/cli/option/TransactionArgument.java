@@ -1,0 +1,55 @@
+package org.kindling.cli.option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.files.FileFailure;
+import org.kindling.files.FileHash;
+import org.kindling.protocol.crypto.Hash;
+
+/** Names a transaction by its id, or a notarisation by its file or the hash of that. */
+public final class TransactionArgument {
+    public static final String LABEL = "ID|FILE|HASH";
+    public static final String DESCRIPTION =
+            "Transaction id, or a notarised file or its SHA-256: then the first notarisation.";
+
+    private TransactionArgument() {}
+
+    /** The id of the transaction. */
+    public static Hash resolve(String text, PeerOption peer) {
+        boolean isHex = text.matches("[0-9a-fA-F]{64}");
+        if (!isHex && !Files.isRegularFile(Path.of(text))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + text + "' is not a transaction id (64 hex digits), nor a file");
+        }
+        Hash hash = isHex ? LedgerArguments.transactionId(text) : hashOf(Path.of(text));
+        if (isHex && peer.query(client -> client.transaction(hash)).isPresent()) {
+            return hash;
+        }
+        return peer.query(client -> client.find(PeerRoutes.NOTARISATIONS.at(hash.hex())))
+                .flatMap(found -> found.transactions().stream().findFirst())
+                .map(TransactionAnswer::id)
+                .or(() -> Optional.of(hash).filter(any -> isHex))
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.REFUSED,
+                                "no block notarises '" + text + "' as it is now (SHA-256 " + hash.hex()
+                                        + "); to notarise it: kindling wallet send WALLET --notarize "
+                                        + ShellWord.of(Path.of(text)))
+                        .because("not-notarised"));
+    }
+
+    /** The SHA-256 of a file that the user has named. */
+    public static Hash hashOf(Path file) {
+        try {
+            return FileHash.sha256(file);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        }
+    }
+}

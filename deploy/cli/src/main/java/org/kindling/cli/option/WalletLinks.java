@@ -1,0 +1,46 @@
+package org.kindling.cli.option;
+
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.proof.WalletLink;
+
+/** Gets the link that opens a network in the wallet of a phone. */
+public final class WalletLinks {
+    private WalletLinks() {}
+
+    /** The link of a peer, without an invitation; warns if it works only on this machine. */
+    public static WalletLink of(PeerOption peer, Printer printer) {
+        String text = peer.query(client -> client.find(PeerRoutes.WALLETS.at()))
+                .flatMap(WalletsAnswer::link)
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.NOT_READY,
+                                "neither this peer nor a linked one serves wallets; start one with --public-listen 0.0.0.0:8080")
+                        .because("no-public-listener"));
+        try {
+            WalletLink link = WalletLink.parse(text);
+            if (link.peers().get(0).isLoopback()) {
+                printer.message(
+                        "warning: this link works only on this machine; for phones, start the peer with --public-listen 0.0.0.0:8080");
+            }
+            return link;
+        } catch (MalformedException e) {
+            throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid link: " + e.getMessage(), e);
+        }
+    }
+
+    /** The invitation in a link that the user has given. */
+    public static Invitation invitationIn(String text) {
+        try {
+            return WalletLink.parse(text)
+                    .invitation()
+                    .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "this link has no invitation"));
+        } catch (MalformedException e) {
+            throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package org.kindling.cli.proof;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.JsonInline;
+import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.wallet.FinalEvent;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.TransactionArgument;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.wallet.send.SignatureRequest;
+import org.kindling.files.FileFailure;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.membership.MemberName;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.Trust;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling verify}. */
+@Command(
+        name = "verify",
+        description = {
+            "Check a file of 'kindling prove', and say what happened, who signed it, and when.",
+            "It needs no peer and no secret, only the fingerprint of the network from a source that you trust."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling verify minutes.pdf.proof minutes.pdf --fingerprint 3a7b…c9e1")
+public final class VerifyCommand implements Runnable {
+    @Parameters(index = "0", paramLabel = "PROOF")
+    private Path file;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DOCUMENT",
+            description = "File that must be the notarised one.")
+    private @Nullable Path document;
+
+    @Option(
+            names = "--fingerprint",
+            required = true,
+            paramLabel = "HEX",
+            description = "Of the network, as 'kindling status' prints it.")
+    private String fingerprint;
+
+    @Option(
+            names = "--block",
+            paramLabel = "ID",
+            description =
+                    "In a network without validators: the id of the proof's last block, as a peer that you trust has it.")
+    private @Nullable String block;
+
+    @Mixin
+    private Printer printer;
+
+    /** @param trustExpired whether the founders were last known as validators more than the trusting period ago */
+    private record Result(
+            String network,
+            Hash fingerprint,
+            @JsonInline Deed deed,
+            Optional<String> senderName,
+            Instant time,
+            long height,
+            boolean isFinal,
+            boolean trustExpired) {}
+
+    private record Deed(
+            Hash id,
+            FinalEvent.Kind kind,
+            String sender,
+            List<PayloadSummary.Payment> payments,
+            Optional<String> reference,
+            Optional<Hash> notarised) {
+        static Deed of(TransactionBody body, Charter charter) {
+            String prefix = charter.rules().addressPrefix();
+            Optional<Payload.Transfer> transfer =
+                    body.payload() instanceof Payload.Transfer paid ? Optional.of(paid) : Optional.empty();
+            return new Deed(
+                    body.id(),
+                    FinalEvent.Kind.of(body.payload()),
+                    Address.of(body.sender()).text(prefix),
+                    transfer.stream()
+                            .flatMap(paid -> paid.payments().stream())
+                            .map(payment -> new PayloadSummary.Payment(
+                                    payment.to().text(prefix), payment.amount().units()))
+                            .toList(),
+                    transfer.flatMap(Payload.Transfer::reference),
+                    body.payload() instanceof Payload.Notarisation given
+                            ? Optional.of(given.document())
+                            : Optional.empty());
+        }
+    }
+
+    @Override
+    public void run() {
+        Trust.Proven proven = verified();
+        Charter charter = proven.next().charter();
+        Inclusion first = proven.transactions().get(0);
+        requireDocument(first.body().payload());
+        requireChain(proven);
+        boolean isExpired = Trust.inFounders(charter).isExpired(System.currentTimeMillis());
+        Optional<String> name = proven.transactions().stream()
+                .flatMap(naming -> name(first.body().sender(), naming.body()).stream())
+                .reduce((earlier, later) -> later);
+        Instant time = Instant.ofEpochMilli(first.header().timeMillis()).truncatedTo(ChronoUnit.SECONDS);
+        if (printer.isJson()) {
+            printer.json(new Result(
+                    charter.rules().name(),
+                    charter.fingerprint(),
+                    Deed.of(first.body(), charter),
+                    name,
+                    time,
+                    first.header().height().value(),
+                    proven.isFinal(),
+                    isExpired));
+        } else {
+            printer.line("verified " + (proven.isFinal() ? "final" : "below the given block") + " in the network "
+                    + charter.rules().name());
+            SignatureRequest.effect(
+                            first.body(),
+                            LedgerWords.offline(
+                                    charter.rules().addressPrefix(),
+                                    charter.rules().unit()))
+                    .forEach(printer::line);
+            name.ifPresent(given -> printer.line("name     " + given + ", as the administrators called this account"));
+            printer.line("time     " + time + ", block " + first.header().height());
+            printer.line("id       " + first.body().id().hex());
+        }
+        if (isExpired) {
+            printer.message("note: the network is older than the trusting period of " + Trust.PERIOD.toDays()
+                    + " days. Former validators that have kept their keys could forge a proof together; if that matters, ask a present member for transaction "
+                    + first.body().id().hex());
+        }
+    }
+
+    private Trust.Proven verified() {
+        if (!fingerprint.matches("[0-9a-fA-F]{64}")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--fingerprint has 64 hex digits; 'kindling status' prints it at any member's peer");
+        }
+        try {
+            LedgerProof proof = ProofCodec.decode(read());
+            Trust.Proven proven = Trust.inFounders(Hash.fromHex(fingerprint.toLowerCase(Locale.ROOT)), proof)
+                    .verify(proof, SignatureRule.best());
+            if (proven.transactions().isEmpty()) {
+                throw new ProofRefused(ProofRefused.Reason.INCOMPLETE);
+            }
+            return proven;
+        } catch (MalformedException e) {
+            throw new CommandFailed(
+                            ExitCode.VERIFICATION_FAILED,
+                            "'" + file + "' is no proof, is damaged, or comes from a later release (" + e.getMessage()
+                                    + "); ask for a new copy",
+                            e)
+                    .because("unreadable");
+        } catch (ProofRefused e) {
+            throw new CommandFailed(ExitCode.VERIFICATION_FAILED, String.valueOf(e.getMessage()), e)
+                    .because(Slug.of(e.reason()));
+        }
+    }
+
+    /** The name that a transaction gives a key. */
+    private static Optional<String> name(PublicKey key, TransactionBody naming) {
+        Optional<String> stored = Optional.empty();
+        if (naming.payload() instanceof Payload.Join join && naming.sender().equals(key)) {
+            stored = Optional.of(join.credential().grant().content().name());
+        } else if (naming.payload() instanceof PayloadV2.Rename rename
+                && rename.member().equals(key)) {
+            stored = Optional.of(rename.name());
+        }
+        return stored.filter(name -> !name.isEmpty()).map(MemberName::shown);
+    }
+
+    private byte[] read() {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(ProofCodec.BYTES_MAX + 1);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+        }
+    }
+
+    private void requireDocument(Payload payload) {
+        if (document != null && !payload.equals(new Payload.Notarisation(TransactionArgument.hashOf(document)))) {
+            throw new CommandFailed(
+                            ExitCode.VERIFICATION_FAILED,
+                            "the proof is valid, but not for '" + document
+                                    + "': that is another file, or it was changed")
+                    .because("other-document");
+        }
+    }
+
+    private void requireChain(Trust.Proven proven) {
+        String last = proven.header().id().hex();
+        if (block != null ? !block.equalsIgnoreCase(last) : !proven.isFinal()) {
+            throw new CommandFailed(
+                            block == null ? ExitCode.NOT_READY : ExitCode.VERIFICATION_FAILED,
+                            "the transaction is proven to be in a chain that ends with block " + last
+                                    + ", but not that this chain is the network's"
+                                    + (proven.isFinal() ? "" : ", which has no validators")
+                                    + "; get the id from a peer that you trust with 'kindling block "
+                                    + proven.header().height() + "', and give it as --block ID")
+                    .because("chain-unproven");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package org.kindling.cli.wallet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.cli.support.Printer;
+import org.kindling.files.FileFailure;
+import org.kindling.web.WalletFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code kindling wallet page}. */
+@Command(
+        name = "page",
+        description = {
+            "Write the wallet for phones as static files, for any web server.",
+            "They are the same for every network. In a link, replace what stands before '#' with the URL of the directory."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling wallet page --out /var/www/wallet")
+final class WalletPageCommand implements Runnable {
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "Directory for the files; it must not have them yet.")
+    private Path out;
+
+    @Mixin
+    private Printer printer;
+
+    private record Result(Path page, int files) {}
+
+    @Override
+    public void run() {
+        List<WalletFiles.Entry> files = WalletFiles.all();
+        files.forEach(file -> NewFile.requireAbsent(out.resolve(file.path())));
+        try {
+            for (WalletFiles.Entry file : files) {
+                Path target = out.resolve(file.path());
+                Files.createDirectories(target.toAbsolutePath().getParent());
+                NewFile.write(target, file.content().toArray(), NewFile.PUBLIC);
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, "'" + out + "' cannot be written: " + FileFailure.reason(e), e);
+        }
+        Path page = out.resolve(WalletFiles.PAGE);
+        printer.result(new Result(page, files.size()), page.toString());
+    }
+}

@@ -1,0 +1,109 @@
+package org.kindling.peer.shell.api.light;
+
+import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.StepSelection;
+import org.kindling.protocol.proof.Trust;
+import org.kindling.protocol.proof.ValidatorStep;
+import org.kindling.protocol.proof.WalletLink;
+
+/** Proves accounts and transactions, all as of the same final block. */
+public final class ProofRoutes {
+    private static final int URLS_MAX = 8;
+
+    private final PeerAccess peer;
+    private final Charter charter;
+
+    /** @param electorate that the client trusts; empty if it has no charter yet */
+    private record Wanted(List<Hash> transactions, Slot since, Optional<Hash> electorate) {}
+
+    public ProofRoutes(PeerAccess peer) {
+        this.peer = peer;
+        this.charter = Charter.of(peer.spec());
+    }
+
+    /** Transactions that are not final here are left out. */
+    public Future<byte[]> proof(RoutingContext context) {
+        List<Address> accounts =
+                Parameters.addresses(context, "accounts", charter.rules().addressPrefix(), LedgerProof.ACCOUNTS_MAX);
+        Wanted wanted = new Wanted(
+                Parameters.hashes(context, "transactions", LedgerProof.TRANSACTIONS_MAX),
+                Parameters.height(context, "since")
+                        .map(number -> Slot.of(number.value()))
+                        .orElse(Slot.GENESIS),
+                Parameters.hashes(context, "electorate", 1).stream().findFirst());
+        return peer.ask(view -> view.prove(accounts).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
+                .compose(state -> completed(state, wanted))
+                .map(ProofCodec::encode);
+    }
+
+    private Future<LedgerProof> completed(LedgerProof state, Wanted wanted) {
+        Optional<Charter> sent =
+                Optional.of(charter).filter(any -> wanted.electorate().isEmpty());
+        Hash trusted =
+                wanted.electorate().orElseGet(() -> Trust.inFounders(charter).electorate());
+        Optional<ValidatorStep.Certified> changed = state.finality()
+                .filter(step -> !step.target().ballot().electorate().equals(trusted));
+        if (changed.isEmpty() && wanted.transactions().isEmpty()) {
+            return Future.succeededFuture(state.with(sent, List.of(), List.of()));
+        }
+        BlockHeader last = state.header();
+        return IndexAnswer.of(
+                        peer,
+                        index -> Optional.of(index)
+                                .filter(any -> index.contains(last.height(), last.id()))
+                                .map(any -> state.with(
+                                        sent,
+                                        changed.map(finality -> StepSelection.of(
+                                                        charter,
+                                                        wanted.since(),
+                                                        index.steps(wanted.since())
+                                                                .iterator(),
+                                                        finality))
+                                                .orElse(List.of()),
+                                        inclusions(index, wanted.transactions(), last.height()))))
+                .compose(answer -> answer.value()
+                        .map(Future::succeededFuture)
+                        .orElseGet(() -> peer.ask(view -> {
+                            throw IndexAnswer.incomplete(view, answer.height());
+                        })));
+    }
+
+    private static List<Inclusion> inclusions(Index index, List<Hash> ids, Height last) {
+        return ids.stream()
+                .flatMap(id ->
+                        index.transaction(id).flatMap(location -> index.inclusion(location.position(), last)).stream())
+                .toList();
+    }
+
+    public Future<WalletsAnswer> wallets() {
+        return peer.ask(view -> {
+            List<WalletUrl> urls = view.walletUrls().stream().limit(URLS_MAX).toList();
+            return new WalletsAnswer(
+                    urls.stream().map(WalletUrl::text).toList(),
+                    urls.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(WalletLink.of(
+                                            charter, urls, view.prove(List.of()).flatMap(LedgerProof::finality))
+                                    .text()));
+        });
+    }
+}

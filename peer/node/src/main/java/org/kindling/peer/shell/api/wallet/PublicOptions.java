@@ -1,0 +1,26 @@
+package org.kindling.peer.shell.api.wallet;
+
+import java.util.Optional;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.tracker.front.TrustedProxies;
+import org.kindling.tracker.tls.CertificateFiles;
+
+/**
+ * Options of the public listener.
+ *
+ * @param port 0 for any free one
+ * @param url under which wallets reach it; empty to derive it from the certificate or the address
+ * @param certificate empty for plain HTTP
+ * @param proxies whose forwarded addresses are believed
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record PublicOptions(
+        String host,
+        int port,
+        Optional<WalletUrl> url,
+        Optional<CertificateFiles> certificate,
+        TrustedProxies proxies) {
+    public static PublicOptions plain(String host, int port) {
+        return new PublicOptions(host, port, Optional.empty(), Optional.empty(), TrustedProxies.none());
+    }
+}

@@ -1,0 +1,211 @@
+package org.kindling.peer.shell.api.wallet;
+
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.kindling.api.SessionRoutes;
+import org.kindling.api.wallet.ChallengeAnswer;
+import org.kindling.api.wallet.SessionAnswer;
+import org.kindling.api.wallet.SessionRequest;
+import org.kindling.http.Problem;
+import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.Signature;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MembershipCodec;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.SignIn;
+import org.kindling.tracker.gate.HostNames;
+
+/**
+ * Lets the members of a private network read it: a wallet signs a challenge and gets a token. The ledger decides, and
+ * is asked again while the token is used. Confined to one event loop.
+ */
+final class WalletSessions {
+    private static final int SESSIONS_MAX = 16_384;
+    private static final long CHALLENGE_MILLIS = 60_000;
+    private static final long SESSION_MILLIS = 86_400_000;
+    private static final long RECHECK_MILLIS = 1_000;
+    private static final String BEARER = "Bearer ";
+    private static final String FORM = "{\"peer\", \"challenge\", \"account\", \"signer\", \"signature\"}";
+    private static final Pattern CHALLENGE = Pattern.compile("([0-9]{1,18})-[0-9a-f]{64}");
+    private static final Set<Fault> TOLD =
+            EnumSet.of(Fault.INVITATION_EXPIRED, Fault.INVITATION_USED_UP, Fault.INVITATION_WITHDRAWN);
+
+    private final PeerAccess peer;
+    private final Supplier<WalletUrl> url;
+    private final LongSupplier clockMillis;
+    private final long startMillis;
+    private final Hash fingerprint;
+    private final SecureRandom random = new SecureRandom();
+    private final Bytes secret;
+
+    /** By the hash of the token, so that the time of a lookup tells nothing about it. */
+    private final BoundedMap<Hash, Session> sessions = new BoundedMap<>(SESSIONS_MAX);
+
+    private record Identity(PublicKey account, PublicKey signer, Optional<Credential> credential) {
+        Optional<Fault> fault(PeerView view) {
+            boolean signsForAccount = signer.equals(account)
+                    || view.keys(Address.of(account)).stream()
+                            .flatMap(status -> Stream.concat(
+                                    Stream.of(status.keys().signers()),
+                                    status.recovery().map(KeyStatus.Pending::signers).stream()))
+                            .anyMatch(signers -> signers.keys().contains(signer));
+            if (view.memberKey(signer).role().isPresent()
+                    || signsForAccount && view.memberKey(account).role().isPresent()) {
+                return Optional.empty();
+            }
+            return credential.isPresent() ? view.joinFault(signer, credential.get()) : Optional.of(Fault.NOT_A_MEMBER);
+        }
+    }
+
+    /** A wallet that has signed in. */
+    final class Session {
+        private final Identity identity;
+        private final long endMillis = now() + SESSION_MILLIS;
+        private long checkedMillis = now();
+
+        private Session(Identity identity) {
+            this.identity = identity;
+        }
+
+        PublicKey key() {
+            return identity.signer();
+        }
+
+        Future<Boolean> isValid() {
+            if (now() < checkedMillis + RECHECK_MILLIS) {
+                return Future.succeededFuture(true);
+            }
+            return peer.ask(identity::fault).map(fault -> {
+                boolean isValid = fault.isEmpty() && now() < endMillis;
+                checkedMillis = isValid ? now() : checkedMillis;
+                return isValid;
+            });
+        }
+    }
+
+    WalletSessions(PeerAccess peer, Supplier<WalletUrl> url, LongSupplier clockMillis) {
+        this.peer = peer;
+        this.url = url;
+        this.clockMillis = clockMillis;
+        this.startMillis = clockMillis.getAsLong();
+        this.fingerprint = Charter.of(peer.spec()).fingerprint();
+        this.secret = randomBytes();
+    }
+
+    boolean areNeeded() {
+        return peer.spec().membership().isPrivate();
+    }
+
+    Optional<Session> of(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader("Authorization"))
+                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                .map(header -> sessions.get(hashed(header.substring(BEARER.length()))));
+    }
+
+    ChallengeAnswer challenge() {
+        return new ChallengeAnswer(areNeeded() ? challenge(now() + CHALLENGE_MILLIS) : "");
+    }
+
+    private String challenge(long endMillis) {
+        return endMillis + "-" + hashed(endMillis + " " + secret.hex()).hex();
+    }
+
+    Future<SessionAnswer> signIn(RoutingContext context) {
+        SessionRequest request = Parameters.body(context, SessionRoutes.SIGN_IN, FORM);
+        Matcher parts = CHALLENGE.matcher(request.challenge());
+        long endMillis = parts.matches() ? Long.parseLong(parts.group(1)) : 0;
+        if (now() >= endMillis || !hashed(challenge(endMillis)).equals(hashed(request.challenge()))) {
+            throw new RequestRejected(
+                    new Problem(401, "challenge", "Unknown challenge", "get a new one from GET /v1/session"));
+        }
+        Identity identity = identity(request, context.request().localAddress());
+        return peer.ask(identity::fault).map(fault -> {
+            if (fault.isPresent()) {
+                throw refusal(fault.filter(TOLD::contains).orElse(Fault.NOT_A_MEMBER));
+            }
+            String token = randomBytes().hex();
+            sessions.put(hashed(token), new Session(identity));
+            return new SessionAnswer(token);
+        });
+    }
+
+    /** A false signature gets the answer of a stranger, so that a guessed fingerprint is not confirmed. */
+    private Identity identity(SessionRequest request, SocketAddress local) {
+        try {
+            WalletUrl reached = new WalletUrl(request.peer());
+            requireOwn(reached, local);
+            Optional<Credential> credential = request.credential().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(MembershipCodec.credential(
+                            Base64.getDecoder().decode(request.credential().get())));
+            SignatureRule rule = SignatureRule.best();
+            Hash digest = new SignIn(fingerprint, reached, request.challenge(), request.account()).digest();
+            if (!rule.accepts(request.signer(), digest, new Signature(Bytes.fromHex(request.signature())))
+                    || !credential
+                            .map(used -> used.isTrulySigned(request.signer(), rule))
+                            .orElse(true)) {
+                throw refusal(Fault.NOT_A_MEMBER);
+            }
+            return new Identity(request.account(), request.signer(), credential);
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw Parameters.badBody(e.getMessage() + "; send " + FORM);
+        }
+    }
+
+    private void requireOwn(WalletUrl reached, SocketAddress local) {
+        String socket = "://" + HostNames.bracketed(String.valueOf(local.hostAddress())) + ":" + local.port();
+        if (!reached.equals(url.get())
+                && !reached.text().equals("http" + socket)
+                && !reached.text().equals("https" + socket)) {
+            throw new RequestRejected(new Problem(
+                    421,
+                    "misdirected",
+                    "Unknown URL",
+                    "this peer serves wallets at " + url.get() + "; its operator can change that with --public-url"));
+        }
+    }
+
+    private static RequestRejected refusal(Fault fault) {
+        return new RequestRejected(new Problem(403, fault.slug(), "Refused", fault.text() + "; " + fault.remedy()));
+    }
+
+    private long now() {
+        return clockMillis.getAsLong() - startMillis;
+    }
+
+    private Bytes randomBytes() {
+        byte[] bytes = new byte[Hash.SIZE];
+        random.nextBytes(bytes);
+        return Bytes.wrap(bytes);
+    }
+
+    private static Hash hashed(String text) {
+        return Hash.sha256(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

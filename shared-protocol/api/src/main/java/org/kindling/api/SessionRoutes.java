@@ -1,0 +1,21 @@
+package org.kindling.api;
+
+import java.util.List;
+import org.kindling.api.wallet.ChallengeAnswer;
+import org.kindling.api.wallet.SessionAnswer;
+import org.kindling.api.wallet.SessionRequest;
+
+/** The routes that only the public listener has; it also serves some {@link PeerRoutes}. */
+public final class SessionRoutes {
+    public static final ApiRoute<Void, ChallengeAnswer> CHALLENGE = ApiRoute.get("/v1/session", ChallengeAnswer.class);
+    public static final ApiRoute<SessionRequest, SessionAnswer> SIGN_IN = new ApiRoute<>(
+            ApiRoute.Method.POST,
+            "/v1/session",
+            List.of(),
+            SessionRequest.class,
+            SessionAnswer.class,
+            ApiRoute.JSON,
+            false);
+
+    private SessionRoutes() {}
+}

@@ -1,0 +1,62 @@
+package org.kindling.api.wallet;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+
+/**
+ * A final transaction, or without one the position up to which a stream has sent all.
+ *
+ * @param cursor {@code HEIGHT.INDEX}, or {@code HEIGHT} for the end of a block; the same at every peer
+ */
+public record FinalEvent(
+        String cursor,
+        long height,
+        Optional<Hash> block,
+        Optional<Instant> time,
+        Optional<Kind> kind,
+        Optional<TransactionSummary> transaction) {
+    /** What a transaction does. */
+    public enum Kind {
+        PAYMENT,
+        NOTARISATION,
+        INSCRIPTION,
+        STAKE,
+        KEYS,
+        /** Members, validators, the secret, and what a fork inherits. */
+        ADMINISTRATION;
+
+        public static Kind of(Payload payload) {
+            if (payload instanceof Payload.Transfer) {
+                return PAYMENT;
+            }
+            if (payload instanceof Payload.Notarisation) {
+                return NOTARISATION;
+            }
+            if (payload instanceof Payload.Inscription) {
+                return INSCRIPTION;
+            }
+            if (payload instanceof Payload.Stake
+                    || payload instanceof Payload.Unstake
+                    || payload instanceof Payload.Withdrawal) {
+                return STAKE;
+            }
+            return payload instanceof PayloadV2.SetKeys || payload instanceof PayloadV2.RecoverKeys
+                    ? KEYS
+                    : ADMINISTRATION;
+        }
+    }
+
+    public static FinalEvent position(Cursor cursor) {
+        return new FinalEvent(
+                cursor.toString(),
+                cursor.height(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,129 @@
+package org.kindling.client.light;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.SessionRoutes;
+import org.kindling.api.wallet.SessionRequest;
+import org.kindling.client.PeerClient;
+import org.kindling.client.RefusedException;
+import org.kindling.client.http.Backoff;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.http.UnreachableException;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.Signature;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.membership.MembershipCodec;
+import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.SignIn;
+import org.kindling.protocol.proof.WalletLink;
+
+/** The public listeners that a client knows. It stays with one until that fails, and signs in where it must. */
+final class PublicPeers {
+    private static final int PEERS_MAX = 16;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
+
+    private final WalletLink link;
+    private final KeyPair key;
+    private final List<WalletUrl> urls;
+    private final Map<WalletUrl, PeerClient> signedIn = new ConcurrentHashMap<>();
+    private volatile int current;
+
+    interface Call<T> {
+        T on(PeerClient peer) throws IOException, ProofRefused, MalformedException;
+    }
+
+    PublicPeers(WalletLink link, KeyPair key) {
+        this.link = link;
+        this.key = key;
+        this.urls = new CopyOnWriteArrayList<>(link.peers());
+    }
+
+    /** Tries one peer after the other, until the time is over or a round ends with a refusal. */
+    <T> T any(Duration timeout, Call<T> call) throws IOException {
+        long startNanos = System.nanoTime();
+        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        IOException refusal = null;
+        for (int attempt = 1; ; attempt++) {
+            int index = current;
+            WalletUrl url = urls.get(index);
+            IOException failure;
+            try {
+                return call.on(client(url));
+            } catch (ProofRefused | MalformedException e) {
+                failure = new IOException(url + ": " + e.getMessage(), e);
+            } catch (IOException e) {
+                failure = e;
+            }
+            refusal = isRefusal(failure) ? failure : failure instanceof UnreachableException ? refusal : null;
+            signedIn.remove(url);
+            current = (index + 1) % urls.size();
+            if (attempt % urls.size() == 0) {
+                if (refusal != null) {
+                    throw refusal;
+                }
+                if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
+                    throw failure;
+                }
+                backoff.pause();
+            } else if (Thread.currentThread().isInterrupted()) {
+                throw failure;
+            }
+        }
+    }
+
+    private static boolean isRefusal(IOException failure) {
+        return failure instanceof RefusedException
+                || failure instanceof ProblemException problem
+                        && Set.of(400, 403, 404, 422).contains(problem.status());
+    }
+
+    private PeerClient client(WalletUrl url) throws IOException {
+        PeerClient known = signedIn.get(url);
+        if (known != null) {
+            return known;
+        }
+        PeerClient peer = PeerClient.of(url.text());
+        String challenge = peer.call(SessionRoutes.CHALLENGE.at()).challenge();
+        if (!challenge.isEmpty()) {
+            Signature signature = key.sign(new SignIn(link.fingerprint(), url, challenge, key.publicKey()).digest());
+            Optional<String> credential = link.invitation()
+                    .map(invitation -> Base64.getEncoder()
+                            .encodeToString(MembershipCodec.encode(invitation.credentialOf(key.publicKey()))));
+            SessionRequest request = new SessionRequest(
+                    url.text(),
+                    challenge,
+                    key.publicKey(),
+                    key.publicKey(),
+                    signature.bytes().hex(),
+                    credential);
+            peer = PeerClient.of(
+                    url.text(), peer.call(SessionRoutes.SIGN_IN.at(), request).token());
+        }
+        learn(peer.call(PeerRoutes.WALLETS.at()).urls());
+        signedIn.put(url, peer);
+        return peer;
+    }
+
+    private synchronized void learn(List<String> named) throws IOException {
+        try {
+            named.stream()
+                    .map(WalletUrl::new)
+                    .distinct()
+                    .filter(url -> !urls.contains(url))
+                    .limit(PEERS_MAX - urls.size())
+                    .forEach(urls::add);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the peer names an invalid URL", e);
+        }
+    }
+}

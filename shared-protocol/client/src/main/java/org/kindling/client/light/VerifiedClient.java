@@ -1,0 +1,213 @@
+package org.kindling.client.light;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.wallet.Cursor;
+import org.kindling.api.wallet.FinalEvent;
+import org.kindling.client.PeerClient;
+import org.kindling.client.TransactionSigner;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.Trust;
+import org.kindling.protocol.proof.WalletLink;
+
+/**
+ * A client of public listeners that verifies every answer, and moves to another peer when one dies, lies or lags.
+ * Thread-safe; every call blocks, and fails once no peer has answered for {@link #PATIENCE}.
+ */
+public final class VerifiedClient {
+    public static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration VALID_FOR = Duration.ofDays(7);
+
+    private final PublicPeers peers;
+    private final WalletLink link;
+    private final Wallet wallet;
+    private final AtomicReference<Trust> trust;
+
+    /** A proven transaction, with the cursor from which to continue after it. */
+    public record Final(Cursor cursor, Instant time, TransactionBody body) {
+        static Final of(Inclusion proven) {
+            return new Final(
+                    new Cursor(proven.header().height().value(), proven.index()),
+                    Instant.ofEpochMilli(proven.header().timeMillis()),
+                    proven.body());
+        }
+    }
+
+    private VerifiedClient(PublicPeers peers, WalletLink link, Wallet wallet, Trust trust) {
+        this.peers = peers;
+        this.link = link;
+        this.wallet = wallet;
+        this.trust = new AtomicReference<>(trust);
+    }
+
+    /** @param wallet signs transactions, and signs in to a private network */
+    public static VerifiedClient connect(WalletLink link, Wallet wallet) throws IOException {
+        PublicPeers peers = new PublicPeers(link, wallet.key());
+        Trust trust = peers.any(
+                PATIENCE,
+                peer -> link.trust(ProofCodec.decode(peer.call(
+                        PeerRoutes.PROOF.at().with("since", link.slot().value())))));
+        if (!trust.charter().rules().voting().isOn()) {
+            throw new IOException(
+                    "this network has no validators, so nothing can be proven final; use KindlingClient with a peer of your own");
+        }
+        if (trust.isExpired(System.currentTimeMillis())) {
+            throw new IOException("this link is older than " + Trust.PERIOD.toDays()
+                    + " days; get a new one with: kindling wallet link");
+        }
+        return new VerifiedClient(peers, link, wallet, trust);
+    }
+
+    public Charter charter() {
+        return trust().charter();
+    }
+
+    private Trust trust() {
+        return Objects.requireNonNull(trust.get());
+    }
+
+    /** The final balance and nonce. */
+    public Account account(Address address) throws IOException {
+        return peers.any(
+                PATIENCE,
+                peer -> Objects.requireNonNull(
+                        prove(peer, List.of(address), List.of()).accounts().get(address)));
+    }
+
+    /** Empty if the peer does not prove it final; that it is absent is not proven. */
+    public Optional<Final> transaction(Hash id) throws IOException {
+        return peers.any(PATIENCE, peer -> find(prove(peer, List.of(), List.of(id)), id));
+    }
+
+    /** Makes the wallet a member by the invitation in the link. */
+    public Hash join() throws IOException {
+        Invitation invitation =
+                link.invitation().orElseThrow(() -> new IllegalStateException("the link has no invitation"));
+        return send(new Payload.Join(invitation.credentialOf(wallet.publicKey())));
+    }
+
+    /** Signs once, with the lowest fee, and returns when a peer has the transaction on its disk. */
+    public Hash send(Payload payload) throws IOException {
+        return wallet.exclusively(() -> {
+            Transaction transaction = peers.any(PATIENCE, peer -> {
+                NetworkAnswer network = peer.network();
+                if (!network.id().equals(charter().network())
+                        || network.feePerKibMin()
+                                != charter().rules().feePerKibMin().units()) {
+                    throw new ProofRefused(ProofRefused.Reason.OTHER_NETWORK);
+                }
+                TransactionSigner signer = TransactionSigner.next(peer, network, wallet, VALID_FOR);
+                return signer.sign(payload, Amount.of(signer.lowestFee(payload)));
+            });
+            submit(transaction);
+            return transaction.id();
+        });
+    }
+
+    /** Hands a signed transaction to a peer; repeating that is safe. */
+    public void submit(Transaction transaction) throws IOException {
+        try {
+            peers.any(PATIENCE, peer -> peer.submit(transaction));
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + "; another peer may have accepted transaction "
+                            + transaction.id().hex(),
+                    e);
+        }
+    }
+
+    /**
+     * Passes each final transaction of the watch on once, in order, until the handler returns false or the thread is
+     * interrupted. A peer can withhold a transaction, but cannot invent or repeat one.
+     *
+     * @param watch a new one for each call
+     */
+    public void watch(FinalWatch watch, Predicate<Final> handler) throws IOException {
+        peers.any(ChronoUnit.FOREVER.getDuration(), peer -> {
+            watch.read(peer, events -> proven(peer, events).stream().allMatch(handler));
+            return watch;
+        });
+    }
+
+    private List<Final> proven(PeerClient peer, List<FinalEvent> events) throws IOException {
+        List<Hash> ids = events.stream()
+                .map(event -> event.transaction().orElseThrow().id())
+                .toList();
+        try {
+            Trust.Proven proven = prove(peer, List.of(), ids);
+            List<Final> all = new ArrayList<>();
+            for (int i = 0; i < ids.size(); i++) {
+                String claimed = events.get(i).cursor();
+                all.add(find(proven, ids.get(i))
+                        .filter(found -> found.cursor().toString().equals(claimed))
+                        .orElseThrow(() -> new ProofRefused(ProofRefused.Reason.INCOMPLETE)));
+            }
+            return all;
+        } catch (ProofRefused | MalformedException e) {
+            throw new IOException(peer.url() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<Final> find(Trust.Proven proven, Hash id) {
+        return proven.transactions().stream()
+                .filter(found -> found.body().id().equals(id))
+                .findFirst()
+                .map(Final::of);
+    }
+
+    private Trust.Proven prove(PeerClient peer, List<Address> wanted, List<Hash> ids)
+            throws IOException, ProofRefused, MalformedException {
+        Trust before = trust();
+        List<Address> accounts =
+                Stream.concat(wanted.stream(), Stream.of(Trust.Proven.IDLE)).toList();
+        ApiRoute.Target<Void, byte[]> target = PeerRoutes.PROOF
+                .at()
+                .with("since", before.slot().value())
+                .with("electorate", before.electorate().hex())
+                .with(
+                        "accounts",
+                        accounts.stream()
+                                .map(address -> address.text(charter().rules().addressPrefix()))
+                                .collect(Collectors.joining(",")));
+        if (!ids.isEmpty()) {
+            target = target.with("transactions", ids.stream().map(Hash::hex).collect(Collectors.joining(",")));
+        }
+        Trust.Proven proven = before.verify(ProofCodec.decode(peer.call(target)), SignatureRule.best());
+        if (!proven.accounts().keySet().containsAll(accounts)) {
+            throw new ProofRefused(ProofRefused.Reason.INCOMPLETE);
+        }
+        if (!wanted.isEmpty() && !proven.isCurrent(System.currentTimeMillis())) {
+            throw new ProofRefused(ProofRefused.Reason.STALE);
+        }
+        trust.accumulateAndGet(proven.next(), (known, next) -> known.slot().isAfter(next.slot()) ? known : next);
+        return proven;
+    }
+}

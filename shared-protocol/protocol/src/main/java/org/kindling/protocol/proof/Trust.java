@@ -1,0 +1,213 @@
+package org.kindling.protocol.proof;
+
+import static org.kindling.protocol.proof.ProofRefused.require;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.kindling.protocol.crypto.Domain;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.Electorate;
+import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Validators;
+import org.kindling.protocol.ledger.Vote;
+import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.membership.MembershipRules;
+import org.kindling.protocol.proof.ProofRefused.Reason;
+
+/**
+ * The validators that a client without blocks trusts, and the rules by which it moves to later ones. Immutable.
+ *
+ * @param electorate the root of the trusted electorate; zero after a recovery
+ * @param validators its current set; empty while only the root is known, as from a link
+ * @param slot a final slot in which they were validators
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record Trust(Charter charter, Hash electorate, Optional<Validators> validators, Slot slot) {
+    /** How long validators are taken not to sign a second history after they were last seen in office. */
+    public static final Duration PERIOD = Duration.ofDays(400);
+
+    /**
+     * What a proof has shown.
+     *
+     * @param next the trust for later proofs
+     */
+    public record Proven(Trust next, BlockHeader header, Map<Address, Account> accounts, List<Inclusion> transactions) {
+        /** The entry of the state with the idle time, which {@link #isCurrent} needs among the accounts. */
+        public static final Address IDLE =
+                new Address(Hash.tagged(Domain.RULES, new byte[] {17}).bytes().slice(0, Address.SIZE));
+
+        private static final long CLOCK_ERROR_MILLIS = 120_000;
+        private static final int LAG_CHECKPOINTS = 16;
+
+        /** Whether a working network may have nothing newer; one that rests makes no blocks for its idle time. */
+        public boolean isCurrent(long nowMillis) {
+            Voting voting = next.charter().rules().voting();
+            long lagMillis = voting.slotMillis() * voting.checkpointSlots() * LAG_CHECKPOINTS;
+            return nowMillis - next.sinceMillis()
+                    <= accounts.getOrDefault(IDLE, Account.EMPTY).nonce() + lagMillis + CLOCK_ERROR_MILLIS;
+        }
+
+        /** False without validators: the accounts and transactions belong to the header, which may be of any chain. */
+        public boolean isFinal() {
+            return next.charter().rules().voting().isOn();
+        }
+    }
+
+    /** Trusts the founding validators. */
+    public static Trust inFounders(Charter charter) {
+        Validators founders = charter.rules().voting().validators();
+        return new Trust(charter, Electorate.of(founders).root(), Optional.of(founders), Slot.GENESIS);
+    }
+
+    /** Trusts the founders in the charter of a proof, if that has this fingerprint. */
+    public static Trust inFounders(Hash fingerprint, LedgerProof proof) throws ProofRefused {
+        return inFounders(proof.charter()
+                .filter(charter -> charter.fingerprint().equals(fingerprint))
+                .orElseThrow(() -> new ProofRefused(Reason.OTHER_NETWORK)));
+    }
+
+    /** The time at which the trusted validators are known to have been in office, in Unix milliseconds. */
+    public long sinceMillis() {
+        return charter.rules().beginOf(slot);
+    }
+
+    /** Whether that is longer ago than the {@link #PERIOD}. */
+    public boolean isExpired(long nowMillis) {
+        return charter.rules().voting().isOn() && nowMillis - sinceMillis() > PERIOD.toMillis();
+    }
+
+    /** Checks every part of a proof. The caller checks that it contains what it asked for, and is recent enough. */
+    public Proven verify(LedgerProof proof, SignatureRule rule) throws ProofRefused {
+        require(proof.charter().map(charter::equals).orElse(true), Reason.OTHER_NETWORK);
+        Trust next = followed(proof, rule);
+        Map<Address, Account> accounts = new LinkedHashMap<>();
+        for (AccountPath path : proof.accounts()) {
+            accounts.put(
+                    path.address(),
+                    path.verify(proof.header().stateRoot()).orElseThrow(() -> new ProofRefused(Reason.FORGED)));
+        }
+        for (Inclusion inclusion : proof.transactions()) {
+            require(inclusion.body().network().equals(charter.network()), Reason.OTHER_NETWORK);
+            require(inclusion.isBelow(proof.header()), Reason.FORGED);
+        }
+        return new Proven(next, proof.header(), accounts, proof.transactions());
+    }
+
+    private Trust followed(LedgerProof proof, SignatureRule rule) throws ProofRefused {
+        if (!charter.rules().voting().isOn()) {
+            require(proof.steps().isEmpty() && proof.finality().isEmpty(), Reason.FORGED);
+            return this;
+        }
+        ValidatorStep.Certified finality = proof.finality().orElseThrow(() -> new ProofRefused(Reason.INCOMPLETE));
+        require(!slot.isAfter(finality.slot()), Reason.STALE);
+        require(
+                finality.certificate()
+                        .content()
+                        .source()
+                        .block()
+                        .equals(proof.header().id()),
+                Reason.FORGED);
+        Trust trust = this;
+        for (ValidatorStep step : proof.steps()) {
+            trust = step instanceof ValidatorStep.Recovered recovered
+                    ? trust.after(recovered, rule)
+                    : trust.after((ValidatorStep.Certified) step, rule);
+        }
+        require(!trust.slot.isAfter(finality.slot()), Reason.STALE);
+        return trust.after(finality, rule);
+    }
+
+    private Trust after(ValidatorStep.Certified step, SignatureRule rule) throws ProofRefused {
+        Certificate certificate = step.certificate();
+        Vote.Content content = certificate.content();
+        require(isOurs(content.network(), content.rulesId()), Reason.OTHER_NETWORK);
+        require(
+                content.target().slot().value() - step.slot().value()
+                                == charter.rules().voting().checkpointSlots()
+                        && content.target().block().equals(step.target().id())
+                        && step.target()
+                                .ballot()
+                                .electorate()
+                                .equals(certificate.electorate().root())
+                        && certificate.isTrulySigned(rule),
+                Reason.FORGED);
+        boolean isSame = certificate.electorate().root().equals(electorate);
+        if (slot.isAfter(step.slot()) && !isSame) {
+            return this;
+        }
+        require(isSame || accepts(certificate), Reason.UNTRUSTED);
+        return in(step);
+    }
+
+    /**
+     * Whether enough trusted validators signed: more than two thirds of the weight. Where absent weight leaks, more
+     * than one third is enough, which still includes an honest validator.
+     */
+    boolean accepts(Certificate certificate) {
+        long thirds = charter.rules().voting().stall() == Voting.Stall.LEAK ? 1 : 2;
+        return validators
+                .filter(set -> 3 * set.weightOf(certificate.signers()) > thirds * set.total())
+                .isPresent();
+    }
+
+    /** Trusts the validators of a step, without a check. */
+    Trust in(ValidatorStep.Certified step) {
+        Electorate theirs = step.certificate().electorate();
+        return new Trust(charter, theirs.root(), Optional.of(theirs.now()), slot.orLater(step.slot()));
+    }
+
+    private Trust after(ValidatorStep.Recovered step, SignatureRule rule) throws ProofRefused {
+        Recovery recovery = step.recovery();
+        require(isOurs(recovery.content().network(), recovery.content().rulesId()), Reason.OTHER_NETWORK);
+        require(recovery.isTrulySigned(rule), Reason.FORGED);
+        Set<PublicKey> admins = new LinkedHashSet<>(charter.rules().membership().admins());
+        for (RoleDecision appointment : step.appointments()) {
+            require(
+                    appointment.network().equals(charter.network())
+                            && appointment.makesAdministrator()
+                            && appointment.isTrulySigned(rule),
+                    Reason.FORGED);
+            require(isApproved(appointment.approvals(), admins), Reason.UNTRUSTED);
+            admins.add(appointment.member());
+        }
+        require(
+                recovery.isEnoughFor(charter.rules().voting().operators()) || isApproved(recovery.approvals(), admins),
+                Reason.UNTRUSTED);
+        return slot.isAfter(step.slot()) ? this : without(step);
+    }
+
+    /** Trusts the validators that remain after a recovery, without a check. */
+    Trust without(ValidatorStep.Recovered step) {
+        Optional<Validators> remaining = validators.map(set -> Validators.of(set.keys().stream()
+                .filter(key -> !step.recovery().content().absent().contains(key))
+                .collect(Collectors.toMap(key -> key, set::weightOf))));
+        return new Trust(charter, Hash.ZERO, remaining, slot.orLater(step.slot()));
+    }
+
+    private boolean isApproved(List<Recovery.Approval> approvals, Set<PublicKey> admins) {
+        MembershipRules rules = charter.rules().membership();
+        return rules.isOn()
+                && approvals.stream()
+                                .filter(approval -> admins.contains(approval.operator()))
+                                .count()
+                        >= rules.adminsNeeded();
+    }
+
+    private boolean isOurs(NetworkId network, int rulesId) {
+        return network.equals(charter.network()) && rulesId == charter.rules().rulesId();
+    }
+}

@@ -1,0 +1,73 @@
+// Addresses, their Bech32m texts (BIP 350), and the addresses of the state's own entries.
+import {tagged} from './bytes.js';
+import {check} from './errors.js';
+
+const ALPHABET = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
+const GENERATOR = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
+const BECH32M = 0x2bc830a3;
+const SIZE = 20;
+
+/** @type {(key: Uint8Array) => Uint8Array} */
+export const addressOf = key => tagged('address', key).slice(0, SIZE);
+
+/** Where the state keeps, as nonces, what is not a balance; see docs/protocol/theory.md. */
+export const entries = {
+  idleMillis: () => tagged('rules', [17]).slice(0, SIZE),
+  /** @param {Uint8Array} key */
+  role: key => tagged('membership', [18], key).slice(0, SIZE),
+  /** @param {Uint8Array} invitation */
+  uses: invitation => tagged('membership', [19], invitation).slice(0, SIZE),
+  /** @param {Uint8Array} key */
+  renamed: key => tagged('membership', [27], key).slice(0, SIZE),
+  /** @param {Uint8Array} address */
+  keyChanges: address => tagged('account-keys', [16], address, [0]).slice(0, SIZE),
+  /** @param {Uint8Array} address */
+  recoveryMillis: address => tagged('account-keys', [17], address, [0]).slice(0, SIZE),
+  /** @param {Uint8Array} address */
+  recoveryDue: address => tagged('account-keys', [19], address, [0]).slice(0, SIZE)
+};
+
+/** @type {(prefix: string, words: number[]) => number} */
+function checksum(prefix, words) {
+  const codes = Array.from(prefix, character => character.charCodeAt(0));
+  return [...codes.map(code => code >> 5), 0, ...codes.map(code => code & 31), ...words].reduce(
+    (sum, word) =>
+      GENERATOR.reduce(
+        (next, term, bit) => ((sum >>> (25 + bit)) & 1 ? next ^ term : next),
+        ((sum & 0x1ffffff) << 5) ^ word
+      ),
+    1
+  );
+}
+
+/**
+ * Splits the bits of numbers anew; none may be left over.
+ * @type {(values: Iterable<number>, from: number, to: number) => number[]}
+ */
+export function regroup(values, from, to) {
+  const bits = Array.from(values, value => value.toString(2).padStart(from, '0')).join('');
+  return Array.from({length: bits.length / to}, (_, i) => parseInt(bits.slice(i * to, (i + 1) * to), 2));
+}
+
+/** @type {(prefix: string, address: Uint8Array) => string} */
+export function addressText(prefix, address) {
+  const words = regroup(address, 8, 5);
+  const sum = checksum(prefix, [...words, 0, 0, 0, 0, 0, 0]) ^ BECH32M;
+  return `${prefix}1${[...words, ...regroup([sum], 30, 5)].map(word => ALPHABET[word]).join('')}`;
+}
+
+/** @type {(prefix: string, text: string) => Uint8Array} */
+export function parseAddress(prefix, text) {
+  const lower = text.toLowerCase();
+  check(lower.startsWith(`${prefix}1`), 'bad-address', `Addresses of this network begin with ${prefix}1.`);
+  const words = Array.from(lower.slice(prefix.length + 1), character => ALPHABET.indexOf(character));
+  check(
+    words.length === 38 &&
+      !words.includes(-1) &&
+      checksum(prefix, words) === BECH32M &&
+      [lower, text.toUpperCase()].includes(text),
+    'bad-address',
+    'This address is mistyped or incomplete.'
+  );
+  return Uint8Array.from(regroup(words.slice(0, 32), 5, 8));
+}

@@ -1,0 +1,311 @@
+// A client that verifies what peers answer, and moves to another one when a peer dies, lies or lags.
+import {addressOf, addressText, entries, parseAddress} from './addresses.js';
+import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
+import {decode, encode} from './codec.js';
+import {check} from './errors.js';
+import {credentialOf, missingSignatures, parseLink, signed, transactionId} from './messages.js';
+import {Peers, isRefusal, pause} from './peers.js';
+import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
+import {checkedReference} from './text.js';
+
+/** @typedef {import('./codec.js').Message} Message */
+/** @typedef {import('./peers.js').Peer} Peer */
+/** @typedef {import('./proofs.js').Proven} Proven */
+/** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
+/** @typedef {{fingerprint: string, peers: string[], charter: string, trust: import('./validators.js').Trust}} Saved */
+/**
+ * @typedef {object} Options
+ * @property {import('./keys.js').Key} [key] signs transactions, and signs in to a private network
+ * @property {Uint8Array} [account] the first key of the account for which it signs, if that is not its own
+ * @property {Message} [credential] its use of an invitation; {@link Client.connect} takes it from the link
+ * @property {number} [patienceMillis] how long a call tries the peers; 30 seconds by default
+ */
+
+export const ACCOUNTS_MAX = 63;
+export const TRANSACTIONS_MAX = 32;
+const PATIENCE_MILLIS = 30_000;
+const VALID_MILLIS = 7 * 86_400_000;
+const CLOCK_ERROR_MILLIS = 120_000;
+const LAG_CHECKPOINTS = 16;
+const COMPARISON_MILLIS = 60_000;
+const COMPARISON_WAIT_MILLIS = 1_000;
+
+/** @type {(a: string, b: string) => number} */
+export function compareCursors(a, b) {
+  const [[height, index = 1e9], [otherHeight, otherIndex = 1e9]] = [a, b].map(text => text.split('.').map(Number));
+  return height - otherHeight || index - otherIndex;
+}
+
+export class Client {
+  #options;
+  #trust;
+  #comparedMillis = 0;
+
+  /**
+   * Continues with what {@link Client#save} gave; needs no connection.
+   * @param {Saved} saved
+   * @param {Options} [options]
+   */
+  constructor(saved, options = {}) {
+    this.#options = options;
+    this.#trust = saved.trust;
+    this.fingerprint = saved.fingerprint;
+    this.charter = decode('Charter', fromBase64(saved.charter));
+    /** @type {import('./text.js').Unit} */
+    this.unit = this.charter.rules.unit ?? {symbol: '', decimals: 0};
+    this.peers = new Peers(saved.peers, {...options, fingerprint: saved.fingerprint});
+  }
+
+  /**
+   * @param {string} text a link of `kindling wallet link` or `kindling invite create --wallet`
+   * @param {Options} [options]
+   */
+  static async connect(text, options = {}) {
+    const link = parseLink(text);
+    const fingerprint = hex(link.fingerprint);
+    const all = {
+      ...options,
+      ...(link.invitation && options.key && {credential: credentialOf(link, options.key.publicKey)})
+    };
+    const peers = new Peers(link.peers, {...all, fingerprint});
+    const known = {trust: link.electorate && {electorate: hex(link.electorate), slot: link.slot}};
+    const {charter, trust} = await peers.any(
+      async peer => verifyProof(await peer.bytes(`/v1/proof?since=${link.slot}`), fingerprint, known),
+      options.patienceMillis ?? PATIENCE_MILLIS
+    );
+    checkPeriod(charter, link.slot);
+    const client = new Client({fingerprint, peers: [], charter: base64(encode('Charter', charter)), trust}, all);
+    client.peers = peers;
+    return client;
+  }
+
+  /** @returns {Saved} JSON without secrets */
+  save() {
+    const charter = base64(encode('Charter', this.charter));
+    return {fingerprint: this.fingerprint, peers: this.peers.all.map(peer => peer.url), charter, trust: this.#trust};
+  }
+
+  /** @param {Uint8Array} address */
+  addressText(address) {
+    return addressText(this.charter.rules.addressPrefix, address);
+  }
+
+  /** @param {string} text */
+  parseAddress(text) {
+    return parseAddress(this.charter.rules.addressPrefix, text);
+  }
+
+  /**
+   * Runs a call at one peer after the other, until one succeeds.
+   * @template T
+   * @param {(peer: Peer) => Promise<T>} call
+   */
+  ask(call) {
+    return this.peers.any(call, this.#options.patienceMillis ?? PATIENCE_MILLIS);
+  }
+
+  /**
+   * Proves accounts and transactions as of one recent final block. Transactions that are not final are left out.
+   * @param {Uint8Array[]} addresses at most {@link ACCOUNTS_MAX}
+   * @param {string[]} [ids] at most {@link TRANSACTIONS_MAX}
+   */
+  async prove(addresses, ids = []) {
+    checkPeriod(this.charter, this.#trust.slot);
+    await this.#compare();
+    return this.ask(peer => this.#proveAt(peer, addresses, ids));
+  }
+
+  /** Learns further peers, and asks two of them what is final, so that the first cannot serve an old state. */
+  async #compare() {
+    if (Date.now() < this.#comparedMillis + COMPARISON_MILLIS) return;
+    this.#comparedMillis = Date.now();
+    const learnt = this.peers.all[0].json('/v1/wallets').then(answer => this.peers.learn(answer.urls));
+    const others = () => Promise.allSettled(this.peers.all.slice(1, 3).map(peer => this.#proveAt(peer, [], [])));
+    await Promise.race([
+      Promise.allSettled([learnt, this.peers.all.length > 1 ? others() : learnt.then(others)]),
+      new Promise(resolve => AbortSignal.timeout(COMPARISON_WAIT_MILLIS).addEventListener('abort', resolve))
+    ]);
+  }
+
+  /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[]) => Promise<Proven>} */
+  async #proveAt(peer, addresses, ids) {
+    const {charter} = this;
+    const trust = this.#trust;
+    const idle = entries.idleMillis();
+    const query = new URLSearchParams({
+      since: String(trust.slot),
+      electorate: trust.electorate,
+      accounts: [...addresses, idle].map(address => this.addressText(address)).join(),
+      ...(ids.length && {transactions: ids.join()})
+    });
+    const proven = await verifyProof(await peer.bytes(`/v1/proof?${query}`), this.fingerprint, {charter, trust});
+    check(
+      [...addresses, idle].every(address => proven.accounts.has(hex(address))),
+      'incomplete',
+      'The proof lacks what was asked for.'
+    );
+    if (proven.trust.slot >= this.#trust.slot) this.#trust = proven.trust;
+    if (proven.isFinal && addresses.length) {
+      const {slotMillis: slot, checkpointSlots} = charter.rules.voting;
+      const ageMax = accountIn(proven, idle).nonce + LAG_CHECKPOINTS * checkpointSlots * slot + CLOCK_ERROR_MILLIS;
+      check(
+        Date.now() - proven.timeMillis <= ageMax,
+        'stale',
+        'No peer has a recent state. The network may be stopped, or the clock of this device is wrong.'
+      );
+    }
+    return {...proven, transactions: proven.transactions.filter(each => ids.includes(each.id))};
+  }
+
+  /**
+   * The balance and nonce of an address. Without validators `isFinal` is false, and they are the word of a peer.
+   * @param {string} text
+   */
+  async account(text) {
+    const address = this.parseAddress(text);
+    const proven = await this.prove([address]);
+    return {...accountIn(proven, address), timeMillis: proven.timeMillis, isFinal: proven.isFinal};
+  }
+
+  /**
+   * The final ones among some transactions.
+   * @param {string[]} ids
+   */
+  async transactions(ids) {
+    /** @type {ProvenTransaction[]} */
+    const all = [];
+    for (let from = 0; from < ids.length; from += TRANSACTIONS_MAX) {
+      all.push(...(await this.prove([], ids.slice(from, from + TRANSACTIONS_MAX))).transactions);
+    }
+    return all;
+  }
+
+  /**
+   * A transaction body with the lowest fee, valid for seven days.
+   * @param {Message} payload such as `{notarisation: hash}`
+   * @param {Uint8Array} sender the first key of the account
+   * @returns {Promise<Message>} its nonce is the next one by the word of a peer
+   */
+  async draft(payload, sender) {
+    const {network, rules} = this.charter;
+    const {header} = await this.prove([]);
+    const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
+    const isFree = ['join', 'memberChange', 'rename', 'recoverKeys'].some(kind => payload[kind]);
+    const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
+    const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
+    const interval = rules.proofOfWork?.blockIntervalMillis ?? rules.voting.slotMillis;
+    const body = {
+      ...payload,
+      network,
+      branch: rules.branch,
+      sender,
+      nonce: account.nextNonce,
+      expiry: header.version >= 2 ? Date.now() + VALID_MILLIS : header.height + Math.ceil(VALID_MILLIS / interval),
+      signers: isFree || isOwn ? undefined : signers
+    };
+    const signatures = body.signers ? 102 * signers.needed : 66;
+    // Room for the fee, a longer nonce, and the length of the body.
+    const size = encode('Body', body).length + signatures + 24;
+    return {...body, fee: isFree ? 0 : rules.feePerKibMin * Math.ceil(size / 1024)};
+  }
+
+  /**
+   * Hands a signed transaction to a peer, which answers once it is on its disk. Repeating that is safe.
+   * @param {Message} transaction
+   */
+  async submit(transaction) {
+    await this.ask(peer => peer.json('/v1/txs', {transaction: base64(encode('Transaction', transaction))}));
+    return hex(transactionId(transaction.body));
+  }
+
+  /**
+   * Signs once and submits; await each call before the next. An `Outbox` also survives restarts and lost answers.
+   * @param {Message} payload
+   * @returns {Promise<string>} the id
+   */
+  async send(payload) {
+    const {key, account} = this.#options;
+    check(key, 'no-key', 'Connect with a key in order to send.');
+    const transaction = signed({body: await this.draft(payload, account ?? key.publicKey)}, key);
+    check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
+    return this.submit(transaction);
+  }
+
+  /** Makes the key a member by the invitation in the link. */
+  join() {
+    check(this.#options.credential, 'no-invitation', 'Connect with a key and a link that has an invitation.');
+    return this.send({join: this.#options.credential});
+  }
+
+  /** @type {(to: string, units: number, reference?: string) => Promise<string>} */
+  pay(to, units, reference = '') {
+    const payments = [{to: this.parseAddress(to), amount: units}];
+    return this.send({transfer: {payments, reference: checkedReference(reference)}});
+  }
+
+  /**
+   * Final transactions, verified, each once and in order, across the loss of peers. A peer can withhold one, but cannot
+   * invent or repeat one.
+   * @param {object} [filter]
+   * @param {string[]} [filter.addresses]
+   * @param {string[]} [filter.kinds] `payment`, `notarisation`, `inscription`, `stake`, `keys`, `administration`
+   * @param {string} [filter.after] the cursor of the last handled transaction, or a height; by default from now on
+   * @param {AbortSignal} [filter.signal] ends the iteration
+   * @returns {AsyncGenerator<ProvenTransaction>}
+   */
+  async *watch({addresses = [], kinds = [], after, signal} = {}) {
+    let cursor = after ?? String((await this.prove([])).header.height);
+    for (let failures = 1; !signal?.aborted; failures++) {
+      const peer = this.peers.all[0];
+      const query = new URLSearchParams({
+        after: cursor,
+        ...(addresses.length && {address: addresses.join()}),
+        ...(kinds.length && {kind: kinds.join()})
+      });
+      try {
+        await this.#compare();
+        for await (const events of peer.events(`/v1/events/final?${query}`, signal)) {
+          const ids = events.flatMap(event => (event.transaction ? [String(event.transaction.id)] : []));
+          while (ids.length) {
+            for (const transaction of await this.#allFinal(ids.splice(0, TRANSACTIONS_MAX))) {
+              check(compareCursors(transaction.cursor, cursor) > 0, 'forged', 'The peer repeats a transaction.');
+              cursor = transaction.cursor;
+              failures = 0;
+              yield transaction;
+            }
+          }
+        }
+      } catch (error) {
+        if (isRefusal(error) && failures >= this.peers.all.length) throw error;
+        if (signal?.aborted) return;
+        this.peers.leave(peer);
+        await pause(Math.min(100 * failures, 3_000));
+      }
+    }
+  }
+
+  /** @param {string[]} ids */
+  #allFinal(ids) {
+    return this.peers.any(async peer => {
+      const {transactions} = await this.#proveAt(peer, [], ids);
+      check(transactions.map(each => each.id).join() === ids.join(), 'incomplete', 'The peer cannot prove an event.');
+      return transactions;
+    }, 0);
+  }
+}
+
+/** @type {(proven: Proven, address: Uint8Array) => import('./proofs.js').Account} */
+export function accountIn(proven, address) {
+  const account = proven.accounts.get(hex(address));
+  check(account, 'incomplete', 'The proof lacks what was asked for.');
+  return account;
+}
+
+/** @type {(charter: Message, slot: number) => void} */
+function checkPeriod(charter, slot) {
+  check(
+    !charter.rules.voting || Date.now() - slotMillis(charter, slot) <= TRUSTING_PERIOD_MILLIS,
+    'expired',
+    'What this wallet knows of the network is more than 400 days old. Ask a member for a new link, and open it.'
+  );
+}

@@ -1,0 +1,35 @@
+// Kindling for browsers and Node; docs/javascript.md describes it.
+export {addressOf, addressText, entries, parseAddress} from './addresses.js';
+export {base64, fromBase64, fromHex, hashFile, hex} from './bytes.js';
+export {ACCOUNTS_MAX, Client, accountIn, compareCursors} from './client.js';
+export {decode, encode} from './codec.js';
+export {KindlingError, check} from './errors.js';
+export {Key} from './keys.js';
+export {ROLES, invite, linkOf, listMembers, nameIn, recipient} from './members.js';
+export {
+  changeDigest,
+  credentialOf,
+  decisionText,
+  linkText,
+  missingSignatures,
+  parseLink,
+  parseRequest,
+  requestText,
+  signed,
+  transactionId,
+  withApproval
+} from './messages.js';
+export {Outbox, isOpen, transactionOf} from './outbox.js';
+export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
+export {
+  amountNumber,
+  amountText,
+  checkedReference,
+  csv,
+  isSameName,
+  parseAmount,
+  printable,
+  shownName,
+  storedName
+} from './text.js';
+export {keyOfWords, newWords, parseWords} from './words.js';

@@ -1,0 +1,92 @@
+// What is signed, and the texts in which links and half-signed messages travel between people.
+import {base64Url, concat, equal, fromBase64, hex, tagged} from './bytes.js';
+import {decode, encode} from './codec.js';
+import {check} from './errors.js';
+import {Key, areSigned} from './keys.js';
+
+/** @typedef {import('./codec.js').Message} Message */
+
+/** @param {Message} body */
+export const transactionId = body => tagged('transaction', encode('Body', body));
+
+/** @param {Message} content */
+export const grantDigest = content => tagged('membership', [1], encode('GrantContent', content));
+
+/** @type {(content: Message, member: Uint8Array) => Uint8Array} */
+export const useDigest = (content, member) => tagged('membership', [2], member, grantDigest(content));
+
+/** @param {Message} content */
+export const changeDigest = content => tagged('membership', [3], encode('MemberChangeContent', content));
+
+/** @type {(approvals: Message[], key: Key, digest: Uint8Array) => Message[]} */
+export const withApproval = (approvals, key, digest) =>
+  [...approvals.filter(each => !equal(each.operator, key.publicKey)), key.approve(digest)].sort((a, b) =>
+    hex(a.operator) < hex(b.operator) ? -1 : 1
+  );
+
+/**
+ * Adds the signature of a key. If the body names signers, the transaction may need more.
+ * @type {(transaction: Message, key: Key) => Message}
+ */
+export function signed({body, approvals = []}, key) {
+  const id = transactionId(body);
+  return body.signers ? {body, approvals: withApproval(approvals, key, id)} : {body, signature: key.sign(id)};
+}
+
+/** @param {Message} transaction */
+export const missingSignatures = ({body, approvals}) => (body.signers ? body.signers.needed - approvals.length : 0);
+
+/** @param {Uint8Array} content */
+const withChecksum = content => concat([content, tagged('wallet-link', content).slice(0, 4)]);
+
+/**
+ * @param {string} text with a link of `kindling wallet link` or `kindling invite create --wallet`
+ * @returns {Message} a WalletLink
+ */
+export function parseLink(text) {
+  check(!/^\s*kindling:/.test(text), 'bad-link', 'This invitation is for a computer. Ask for one for a phone.');
+  const bytes = fromBase64(/#join=([\w-]+)/.exec(text)?.[1] ?? '');
+  check(
+    equal(withChecksum(bytes.slice(0, -4)), bytes),
+    'bad-link',
+    'This is no wallet link, or it was cut or changed.'
+  );
+  return decode('WalletLink', bytes.slice(0, -4));
+}
+
+/** @type {(link: Message, page?: string) => string} */
+export const linkText = (link, page = `${link.peers[0]}/`) =>
+  `${page}#join=${base64Url(withChecksum(encode('WalletLink', link)))}`;
+
+/**
+ * How a key uses the invitation in a link.
+ * @type {(link: Message, member: Uint8Array) => Message}
+ */
+export function credentialOf({network, invitation}, member) {
+  const {seed, role, uses, last, name, approvals} = invitation;
+  const key = new Key(seed);
+  const content = {network, invitation: key.publicKey, role, uses, last, name};
+  return {grant: {content, approvals}, use: key.sign(useDigest(content, member))};
+}
+
+/** @param {Message} transaction that lacks signatures, for `kindling wallet cosign` or another wallet */
+export const requestText = transaction => `kindling-transaction:${base64Url(encode('Transaction', transaction))}`;
+
+/** @param {Message} change that lacks approvals, for `kindling member approve` or another wallet */
+export const decisionText = change => `kindling-decision:${base64Url(encode('MemberChange', change))}`;
+
+/**
+ * Reads a text of {@link requestText} or {@link decisionText}, and checks its signatures.
+ * @param {string} text
+ * @returns {Promise<{transaction?: Message, change?: Message}>}
+ */
+export async function parseRequest(text) {
+  const [, kind, content] = /kindling-(transaction|decision):([\w-]+)/.exec(text.replace(/\r?\n[> ]*/g, '')) ?? [];
+  check(kind, 'bad-request', 'Paste the whole text that begins with kindling-transaction: or kindling-decision:.');
+  const message = decode(kind === 'decision' ? 'MemberChange' : 'Transaction', fromBase64(content));
+  const damaged = 'This text was cut or changed. Ask its sender for a new copy.';
+  check(message.approvals.length && (message.content ?? message.body?.signers), 'bad-request', damaged);
+  const digest = message.content ? changeDigest(message.content) : transactionId(message.body);
+  check(await areSigned(message.approvals, digest), 'bad-request', damaged);
+  return message.content ? {change: message} : {transaction: message};
+}

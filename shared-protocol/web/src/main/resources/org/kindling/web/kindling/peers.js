@@ -1,0 +1,193 @@
+// The public listeners of a network: requests, signing in, event streams, and the move to another peer.
+import {base64, fromHex, hex, tagged, utf8} from './bytes.js';
+import {encode} from './codec.js';
+import {KindlingError, check} from './errors.js';
+
+/**
+ * @typedef {object} Identity who signs in to a private network
+ * @property {string} fingerprint
+ * @property {import('./keys.js').Key} [key]
+ * @property {Uint8Array} [account] the first key of a member's account for which the key signs
+ * @property {import('./codec.js').Message} [credential] its use of an invitation, until it is a member
+ */
+
+const PEERS_MAX = 16;
+const ANSWER_MILLIS = 6_000;
+/** A peer writes to a stream every 10 seconds. */
+const SILENCE_MILLIS = 25_000;
+const EVENT_CHARACTERS_MAX = 1 << 20;
+const ORIGIN = /^https?:\/\/([a-z0-9.-]+|\[[0-9a-f:.]+])(:\d{1,5})?$/;
+
+/** @type {(millis: number) => Promise<void>} */
+export const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
+
+/**
+ * Whether a peer has understood a request and said no.
+ * @param {unknown} error
+ */
+export const isRefusal = error => error instanceof KindlingError && [400, 403, 404, 422].includes(error.status);
+
+/** One public listener. Nothing that it answers is verified here. */
+export class Peer {
+  #identity;
+  /** @type {Promise<string> | undefined} */
+  #token;
+
+  /** @param {string} url @param {Identity} identity */
+  constructor(url, identity) {
+    this.url = url;
+    this.#identity = identity;
+  }
+
+  /** @type {(path: string, body?: object) => Promise<any>} */
+  async json(path, body) {
+    return (await this.#request(path, body, AbortSignal.timeout(ANSWER_MILLIS))).json();
+  }
+
+  /** @param {string} path */
+  async bytes(path) {
+    return new Uint8Array(
+      await (await this.#request(path, undefined, AbortSignal.timeout(ANSWER_MILLIS))).arrayBuffer()
+    );
+  }
+
+  /**
+   * The data of server-sent events, in the groups in which they arrive; fails when the stream ends or falls silent.
+   * @param {string} path
+   * @param {AbortSignal} [signal]
+   * @returns {AsyncGenerator<any[]>}
+   */
+  async *events(path, signal) {
+    const stop = new AbortController();
+    const abort = () => stop.abort();
+    let timer = setTimeout(abort, ANSWER_MILLIS);
+    signal?.addEventListener('abort', abort);
+    try {
+      const reader = (await this.#request(path, undefined, stop.signal)).body?.getReader();
+      const decoder = new TextDecoder();
+      for (let rest = ''; reader;) {
+        clearTimeout(timer);
+        timer = setTimeout(abort, SILENCE_MILLIS);
+        const {done, value} = await reader.read();
+        clearTimeout(timer);
+        check(!done && rest.length < EVENT_CHARACTERS_MAX, 'unreachable', 'The peer has closed the stream.');
+        const lines = (rest + decoder.decode(value, {stream: true})).split('\n');
+        rest = lines.pop() ?? '';
+        yield lines.filter(line => line.startsWith('data:')).map(line => JSON.parse(line.slice(5)));
+      }
+    } finally {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', abort);
+      abort();
+    }
+  }
+
+  /** @type {(path: string, body: object | undefined, signal: AbortSignal) => Promise<Response>} */
+  async #request(path, body, signal) {
+    for (let isRepeated = false; ; isRepeated = true) {
+      const token = (this.#token ??= this.#signIn());
+      try {
+        return await this.#fetch(path, body, signal, await token);
+      } catch (error) {
+        const isForgotten = error instanceof KindlingError && error.status === 401;
+        if (
+          this.#token === token &&
+          (isForgotten ||
+            (await token.then(
+              () => false,
+              () => true
+            )))
+        )
+          this.#token = undefined;
+        if (!isForgotten || isRepeated) throw error;
+      }
+    }
+  }
+
+  async #signIn() {
+    const signal = AbortSignal.timeout(ANSWER_MILLIS);
+    const {challenge} = await (await this.#fetch('/v1/session', undefined, signal)).json();
+    if (!challenge) return '';
+    const {fingerprint, key, credential} = this.#identity;
+    if (!key)
+      throw new KindlingError('not-a-member', 'This network is private: connect with the key of a member.', 403);
+    const account = this.#identity.account ?? key.publicKey;
+    const signature = key.sign(tagged('sign-in', fromHex(fingerprint), account, utf8(`${this.url} ${challenge}`)));
+    const request = {
+      peer: this.url,
+      challenge,
+      account: hex(account),
+      signer: hex(key.publicKey),
+      signature: hex(signature),
+      credential: credential && base64(encode('Credential', credential))
+    };
+    return String((await (await this.#fetch('/v1/session', request, signal)).json()).token);
+  }
+
+  /** @type {(path: string, body: object | undefined, signal: AbortSignal, token?: string) => Promise<Response>} */
+  async #fetch(path, body, signal, token) {
+    const response = await fetch(this.url + path, {
+      signal,
+      redirect: 'error',
+      headers: {...(token && {Authorization: `Bearer ${token}`}), ...(body && {'Content-Type': 'application/json'})},
+      ...(body && {method: 'POST', body: JSON.stringify(body)})
+    });
+    if (response.ok) return response;
+    const problem = await response.json();
+    throw new KindlingError(String(problem.reason), String(problem.detail).slice(0, 300), response.status);
+  }
+}
+
+/** The known peers. The first is used until it fails; then it goes to the end. */
+export class Peers {
+  #identity;
+  /** @type {Peer[]} */
+  all = [];
+
+  /** @param {string[]} urls @param {Identity} identity */
+  constructor(urls, identity) {
+    this.#identity = identity;
+    this.learn(urls);
+  }
+
+  /** @param {string[]} urls kept while there is room, so that one peer cannot push out the others */
+  learn(urls) {
+    for (const url of urls) {
+      if (this.all.length < PEERS_MAX && ORIGIN.test(url) && !this.all.some(peer => peer.url === url)) {
+        this.all.push(new Peer(url, this.#identity));
+      }
+    }
+  }
+
+  /** @param {Peer} peer */
+  leave(peer) {
+    this.all = [...this.all.filter(other => other !== peer), peer];
+  }
+
+  /**
+   * Tries one peer after the other, for at least one round.
+   * @template T
+   * @param {(peer: Peer) => Promise<T>} call
+   * @param {number} patienceMillis
+   * @returns {Promise<T>}
+   */
+  async any(call, patienceMillis) {
+    const end = Date.now() + patienceMillis;
+    for (let wait = 100; ; wait = Math.min(2 * wait, 2_000)) {
+      /** @type {KindlingError[]} */
+      const answers = [];
+      for (const peer of this.all.slice()) {
+        try {
+          return await call(peer);
+        } catch (error) {
+          if (error instanceof KindlingError) answers.push(error);
+          this.leave(peer);
+        }
+      }
+      const failure = answers.find(error => !isRefusal(error)) ?? answers[0];
+      if (isRefusal(failure) || Date.now() >= end)
+        throw failure ?? new KindlingError('unreachable', 'No peer answers.');
+      await pause(wait);
+    }
+  }
+}

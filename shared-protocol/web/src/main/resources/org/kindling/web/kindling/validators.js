@@ -1,0 +1,121 @@
+// Follows the validators of a network by the rules in docs/protocol/proofs.md.
+import {bigEndian, concat, equal, hex, tagged} from './bytes.js';
+import {encode} from './codec.js';
+import {check} from './errors.js';
+import {areSigned, isSigned} from './keys.js';
+import {changeDigest, grantDigest, useDigest} from './messages.js';
+
+/** @typedef {import('./codec.js').Message} Message */
+/**
+ * @typedef {object} Trust the validators that a client trusts; plain JSON
+ * @property {string} electorate the root of their electorate; zeros after a recovery
+ * @property {Record<string, number>} [weights] by key; absent while only the root is known
+ * @property {number} slot a final slot in which they were validators
+ */
+
+const LEAK = 1;
+const ADMIN = 3;
+
+/** @type {(holds: unknown) => asserts holds} */
+export const checkTrue = holds =>
+  check(holds, 'forged', 'The hashes or signatures of the proof do not match: it is damaged or forged.');
+
+/** @param {unknown} holds */
+const checkTrusted = holds =>
+  check(holds, 'untrusted', 'The proof is signed by validators that do not follow from the trusted ones.');
+
+/** @param {Message} header */
+export const blockId = header => tagged('header', encode('Header', header));
+
+/** @type {(now: Message[], before: Message[]) => string} */
+export const electorateRoot = (now, before) =>
+  hex(
+    tagged(
+      'electorate',
+      ...[now, before].map(set =>
+        concat([bigEndian(set.length, 4), ...set.flatMap(voter => [voter.validator, bigEndian(voter.weight, 8)])])
+      )
+    )
+  );
+
+/** @type {(voters: Message[]) => Record<string, number>} */
+const weightsOf = voters => Object.fromEntries(voters.map(voter => [hex(voter.validator), voter.weight]));
+
+/** @type {(signers: string[], weights: Record<string, number>, thirds: bigint) => boolean} */
+function holdMoreThan(signers, weights, thirds) {
+  /** @param {string[]} keys */
+  const sum = keys => keys.reduce((total, key) => total + BigInt(weights[key] ?? 0), 0n);
+  return 3n * sum(signers) > thirds * sum(Object.keys(weights));
+}
+
+/** @type {(charter: Message) => Trust} */
+export function trustInFounders(charter) {
+  const founders = charter.rules.voting?.founders ?? [];
+  return {electorate: electorateRoot(founders, founders), weights: weightsOf(founders), slot: 0};
+}
+
+/**
+ * The keys that have signed a certificate, if they are a supermajority of its own electorate.
+ * @param {Message} certificate
+ */
+export async function signersOf({content, now, before, signers, signatures}) {
+  const keys = new Map([...now, ...before].map(voter => [hex(voter.validator), voter.validator]));
+  const bits = Array.from(signers, byte => Number(byte).toString(2).padStart(8, '0')).join('');
+  const named = [...keys.keys()].sort().filter((_, i) => bits[i] === '1');
+  checkTrue(signers.length === Math.ceil(keys.size / 8) && !bits.includes('1', keys.size));
+  checkTrue(named.length === signatures.length);
+  checkTrue([now, before.length ? before : now].every(set => holdMoreThan(named, weightsOf(set), 2n)));
+  const votes = named.map((key, i) => ({operator: keys.get(key), signature: signatures[i]}));
+  checkTrue(await areSigned(votes, tagged('vote', encode('VoteContent', content))));
+  return named;
+}
+
+/** @type {(charter: Message, content: Message) => void} */
+const checkNetwork = (charter, {network, branch}) =>
+  checkTrue(equal(network, charter.network) && branch === charter.rules.branch);
+
+/** @type {(charter: Message, trust: Trust, step: Message) => Promise<Trust>} */
+export async function afterCertificate(charter, trust, {target, certificate}) {
+  const {content, now, before} = certificate;
+  const {checkpointSlots, stall} = charter.rules.voting;
+  const electorate = electorateRoot(now, before.length ? before : now);
+  checkNetwork(charter, content);
+  checkTrue(content.target.slot - content.source.slot === checkpointSlots);
+  checkTrue(equal(content.target.block, blockId(target)) && hex(target.ballot.electorate) === electorate);
+  const signers = await signersOf(certificate);
+  if (electorate !== trust.electorate) {
+    if (content.source.slot < trust.slot) return trust;
+    checkTrusted(holdMoreThan(signers, trust.weights ?? {}, stall === LEAK ? 1n : 2n));
+  }
+  return {electorate, weights: weightsOf(now), slot: Math.max(trust.slot, content.source.slot)};
+}
+
+/** @type {(charter: Message, trust: Trust, step: Message) => Promise<Trust>} */
+export async function afterRecovery(charter, trust, {recovery: {content, approvals}, appointments}) {
+  const {
+    membership,
+    voting: {operators}
+  } = charter.rules;
+  /** @type {(given: Message[], keys: Uint8Array[], needed: number) => boolean} */
+  const suffice = (given, keys, needed) =>
+    given.filter(each => keys.some(key => equal(key, each.operator))).length >= needed;
+  checkNetwork(charter, content);
+  checkTrue(await areSigned(approvals, tagged('recovery', encode('RecoveryContent', content))));
+  const admins = [...(membership?.admins ?? [])];
+  for (const {change, member, join} of appointments) {
+    const decision = change ?? join.grant;
+    checkTrue(equal(decision.content.network, charter.network) && decision.content.role >= ADMIN);
+    checkTrue(await areSigned(decision.approvals, (change ? changeDigest : grantDigest)(decision.content)));
+    checkTrue(change || (await isSigned(decision.content.invitation, useDigest(decision.content, member), join.use)));
+    checkTrusted(membership && suffice(decision.approvals, admins, membership.needed));
+    admins.push(change ? change.content.member : member);
+  }
+  checkTrusted(
+    (operators && suffice(approvals, operators.keys, operators.needed)) ||
+      (membership && suffice(approvals, admins, membership.needed))
+  );
+  if (content.lastFinal.slot < trust.slot) return trust;
+  const absent = content.absent.map(hex);
+  const weights = Object.fromEntries(Object.entries(trust.weights ?? {}).filter(([key]) => !absent.includes(key)));
+  return {electorate: '0'.repeat(64), weights, slot: content.lastFinal.slot};
+}

@@ -1,0 +1,66 @@
+// The 24 words of a wallet (BIP 39), and its key (SLIP 10, m/44'/19268'/0'); the same as those of `kindling wallet`.
+import {regroup} from './addresses.js';
+import {bigEndian, concat, random, sha256, utf8} from './bytes.js';
+import {check} from './errors.js';
+import {Key} from './keys.js';
+import {nacl, readText} from './libraries.js';
+
+const COUNT = 24;
+const ROUNDS = 2048;
+const PATH = [44, 19268, 0];
+
+const list = async () => (await readText(new URL('words.txt', import.meta.url))).trim().split(/\s+/);
+
+/** @type {(key: Uint8Array, message: Uint8Array) => Uint8Array} */
+function hmacSha512(key, message) {
+  const short = key.length > 128 ? nacl.hash(key) : key;
+  /** @param {number} pad */
+  const padded = pad => Uint8Array.from({length: 128}, (_, i) => (short[i] ?? 0) ^ pad);
+  return nacl.hash(concat([padded(0x5c), nacl.hash(concat([padded(0x36), message]))]));
+}
+
+/** @param {Uint8Array} [entropy] 32 bytes; random if left out */
+export async function newWords(entropy = random(32)) {
+  const words = await list();
+  return regroup([...entropy, sha256(entropy)[0]], 8, 11)
+    .map(index => words[index])
+    .join(' ');
+}
+
+/**
+ * Reads words as people type them: in any case, with numbers, or only their first four letters.
+ * @param {string} text
+ */
+export async function parseWords(text) {
+  const plain = text.normalize('NFKC').toLowerCase();
+  const numbered = Array.from(plain.matchAll(/(\d{1,2})[^\p{L}\d]*(\p{L}+)/gu));
+  const typed =
+    numbered.length === COUNT
+      ? numbered.sort((a, b) => Number(a[1]) - Number(b[1])).map(found => found[2])
+      : (plain.match(/\p{L}+/gu) ?? []);
+  check(typed.length === COUNT, 'bad-words', `A wallet has ${COUNT} words, and these are ${typed.length}.`);
+  const words = await list();
+  const indexes = typed.map(start =>
+    words.findIndex(word => (start.length < 4 ? word === start : word.startsWith(start)))
+  );
+  check(!indexes.includes(-1), 'bad-words', `Word ${indexes.indexOf(-1) + 1} is not one of the possible words.`);
+  const bytes = regroup(indexes, 11, 8);
+  check(sha256(bytes.slice(0, 32))[0] === bytes[32], 'bad-words', 'One word is wrong, or two are in the wrong order.');
+  return indexes.map(index => words[index]).join(' ');
+}
+
+/** @param {string} text */
+export async function keyOfWords(text) {
+  const sentence = utf8(await parseWords(text));
+  let round = hmacSha512(sentence, concat([utf8('mnemonic'), bigEndian(1, 4)]));
+  let stretched = round;
+  for (let i = 1; i < ROUNDS; i++) {
+    round = hmacSha512(sentence, round);
+    stretched = stretched.map((byte, at) => byte ^ round[at]);
+  }
+  const node = PATH.reduce(
+    (parent, index) => hmacSha512(parent.slice(32), concat([[0], parent.slice(0, 32), bigEndian(index + 2 ** 31, 4)])),
+    hmacSha512(utf8('ed25519 seed'), stretched)
+  );
+  return new Key(node.slice(0, 32));
+}

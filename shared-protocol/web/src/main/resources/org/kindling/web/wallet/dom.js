@@ -1,0 +1,125 @@
+// Elements and screens. All text enters the page as text nodes, never as markup.
+import {KindlingError, printable} from '../kindling/index.js';
+
+/** @typedef {Node | string | false | undefined} Child */
+/** @typedef {{title: string, content: Child[], onChange?: () => void}} Screen */
+
+/** @type {Screen[]} */
+let screens = [];
+
+/**
+ * @template {keyof HTMLElementTagNameMap} K
+ * @param {K} tag
+ * @param {Record<string, string>} attributes
+ * @param {...Child} children
+ */
+export function h(tag, attributes, ...children) {
+  const element = document.createElement(tag);
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));
+  fill(element, ...children);
+  return element;
+}
+
+/** @type {(element: Element, ...children: Child[]) => void} */
+export const fill = (element, ...children) =>
+  element.replaceChildren(
+    ...children.flatMap(child =>
+      !child ? [] : [typeof child === 'string' ? document.createTextNode(printable(child)) : child]
+    )
+  );
+
+/** @type {(text: string, style?: string) => HTMLElement} */
+export const p = (text, style = '') => h('p', {class: style}, text);
+
+/** @type {(rows: [string, string | false | undefined][]) => HTMLElement} */
+export const facts = rows =>
+  h('dl', {class: 'card'}, ...rows.flatMap(([name, value]) => (value ? [h('dt', {}, name), h('dd', {}, value)] : [])));
+
+/** @param {unknown} error */
+export const sentence = error =>
+  error instanceof KindlingError
+    ? error.message.replace(/^./, first => first.toUpperCase())
+    : `This did not work: ${error instanceof Error ? error.message : error}`;
+
+/**
+ * Runs the action of a button once at a time, and shows its failure there.
+ * @type {(control: HTMLElement, action: () => unknown) => Promise<void>}
+ */
+async function act(control, action) {
+  if (control.hasAttribute('aria-disabled')) return;
+  document.querySelectorAll('.failure').forEach(old => old.remove());
+  control.setAttribute('aria-disabled', 'true');
+  try {
+    await action();
+  } catch (error) {
+    (control.closest('.row') ?? control).before(h('p', {class: 'bad failure', role: 'alert'}, sentence(error)));
+  } finally {
+    control.removeAttribute('aria-disabled');
+  }
+}
+
+/** @type {(label: string, action: () => unknown, style?: string) => HTMLButtonElement} */
+export function button(label, action, style = '') {
+  const element = h('button', {type: 'button', class: style}, label);
+  element.addEventListener('click', () => act(element, action));
+  return element;
+}
+
+/** @type {(label: string, action: () => unknown, ...fields: Child[]) => HTMLFormElement} */
+export function form(label, action, ...fields) {
+  const submit = h('button', {class: 'main'}, label);
+  const element = h('form', {}, ...fields, submit);
+  element.addEventListener('submit', event => {
+    event.preventDefault();
+    act(submit, action);
+  });
+  return element;
+}
+
+/** Keeps secrets and codes away from keyboards that learn and correct. */
+export const VERBATIM = {autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false'};
+
+/** @type {(label: string, control: HTMLElement) => HTMLElement} */
+export const field = (label, control) => h('label', {}, label, control);
+
+/** @type {(options: [string | number, string][]) => HTMLSelectElement} */
+export const choice = options =>
+  h('select', {}, ...options.map(([value, text]) => h('option', {value: `${value}`}, text)));
+
+/** @param {number} millis */
+export const when = millis => new Date(millis).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
+
+function render() {
+  const {title, content} = screens[screens.length - 1];
+  const heading = h('h1', {tabindex: '-1'}, title);
+  const back = screens.length > 1 && button('←', () => history.back(), 'back');
+  if (back) back.setAttribute('aria-label', 'Back');
+  fill(document.getElementsByTagName('main')[0], h('header', {}, back, heading), ...content);
+  document.title = `${title} · Wallet`;
+  changed();
+  heading.focus();
+}
+
+/** @param {Screen} screen on top of the present one */
+export function open(screen) {
+  screens.push(screen);
+  history.pushState({depth: screens.length}, '');
+  render();
+}
+
+/** @param {Screen} screen in place of all others */
+export function restart(screen) {
+  screens = [screen];
+  history.replaceState({depth: 1}, '', location.pathname);
+  render();
+}
+
+/** Lets the present screen show new data. */
+export const changed = () => screens.at(-1)?.onChange?.();
+
+addEventListener('popstate', event => {
+  if (event.state && screens.length > 1) {
+    screens = screens.slice(0, Math.min(event.state.depth, screens.length - 1));
+    render();
+  }
+});

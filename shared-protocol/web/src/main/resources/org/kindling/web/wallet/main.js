@@ -1,0 +1,110 @@
+// Starts the wallet, and follows the link with which it was opened.
+import {hex, parseLink} from '../kindling/index.js';
+import {changed, h, open, restart, sentence} from './dom.js';
+import {homeScreen} from './home.js';
+import {setHome} from './navigation.js';
+import {payScreen} from './pay.js';
+import {backUp, joinScreen, startScreen} from './start.js';
+import * as storage from './storage.js';
+import {Wallet} from './wallet.js';
+import '../lib/qr.js';
+
+/** @type {Wallet | undefined} */
+let wallet;
+
+/** Shows the wallet that was used last. */
+function start() {
+  wallet?.close();
+  const [fingerprint] = storage.networks();
+  const opened = (wallet = fingerprint ? new Wallet(fingerprint, changed) : undefined);
+  if (!opened) return restart(startScreen(follow));
+  setHome(() => restart(homeScreen(opened, start)));
+  if (opened.stored.isBackedUp) {
+    opened.run();
+    return restart(homeScreen(opened, start));
+  }
+  return backUp(opened.stored.words, () => {
+    opened.store({isBackedUp: true});
+    start();
+  });
+}
+
+/** @param {string} fingerprint */
+function use(fingerprint) {
+  storage.use(fingerprint);
+  start();
+}
+
+/** @param {string} text a link to join or to pay */
+function follow(text) {
+  if (text.includes('#pay=')) {
+    const network = new URLSearchParams(text.slice(text.indexOf('#') + 1)).get('network') ?? '-';
+    const known = storage.networks().find(fingerprint => fingerprint.startsWith(network));
+    if (!known) {
+      return restart(
+        startScreen(follow, 'This request is for a wallet that is not here. Paste it under “Pay” in yours.')
+      );
+    }
+    use(known);
+    return wallet?.stored.isBackedUp && open(payScreen(wallet, text));
+  }
+  const link = parseLink(text);
+  const fingerprint = hex(link.fingerprint);
+  const stored = storage.read(fingerprint);
+  if (!stored) return restart(joinScreen(text, use));
+  wallet?.close();
+  storage.write(fingerprint, {
+    client: renewed(stored.client, link),
+    ...(link.invitation &&
+      !stored.proven?.role && {invitation: text, outbox: stored.outbox.filter(entry => entry.state !== 'refused')})
+  });
+  return use(fingerprint);
+}
+
+/**
+ * Takes the peers of a link. Anyone can make one, so its validators count only if the user agrees.
+ * @type {(saved: storage.Stored['client'], link: import('../kindling/codec.js').Message) => storage.Stored['client']}
+ */
+function renewed(saved, link) {
+  const electorate = hex(link.electorate ?? []);
+  const isOther = link.slot > saved.trust.slot && electorate !== '';
+  const isWanted =
+    isOther &&
+    storage.read(saved.fingerprint)?.needsLink &&
+    confirm('Trust this link? Agree only if you got it from a member that you know.');
+  return {
+    ...saved,
+    peers: [...new Set([...saved.peers.slice(0, 12), ...link.peers])],
+    trust: isWanted ? {electorate, slot: link.slot} : saved.trust
+  };
+}
+
+function route() {
+  try {
+    if (/^#(join|pay)=/.test(location.hash)) follow(location.href);
+    else start();
+  } catch (error) {
+    const notice = sentence(error);
+    restart({
+      title: 'Kindling wallet',
+      content: [h('p', {class: 'bad', role: 'alert'}, notice), h('a', {href: '.'}, 'Continue')]
+    });
+  }
+}
+
+/** Lets the page open while its host is gone; browsers allow that only with HTTPS. */
+async function install() {
+  await navigator.serviceWorker.register('worker.js');
+  const loaded = performance
+    .getEntriesByType('resource')
+    .map(entry => entry.name)
+    .filter(url => !url.includes('/v1/'));
+  await (await caches.open('kindling-wallet')).addAll([...new Set([location.origin + location.pathname, ...loaded])]);
+}
+
+addEventListener('hashchange', () => location.hash && route());
+addEventListener('online', () => wallet?.refresh());
+addEventListener('storage', changed);
+document.addEventListener('visibilitychange', () => document.hidden || wallet?.refresh());
+route();
+if ('serviceWorker' in navigator) install().catch(() => undefined);

@@ -1,0 +1,260 @@
+// The wallet of one network: keeps what is stored in step with the ledger.
+import {
+  Client,
+  Key,
+  KindlingError,
+  Outbox,
+  ROLES,
+  accountIn,
+  addressOf,
+  amountText,
+  base64,
+  compareCursors,
+  credentialOf,
+  encode,
+  entries,
+  fromHex,
+  hex,
+  isOpen,
+  listMembers,
+  parseLink,
+  transactionOf
+} from '../kindling/index.js';
+import * as storage from './storage.js';
+
+/** @typedef {import('../kindling/codec.js').Message} Message */
+/** @typedef {import('../kindling/proofs.js').ProvenTransaction} ProvenTransaction */
+
+const PAGE_LINES = 20;
+const HISTORY_KEPT = 200;
+const BUSY_MILLIS = 1_500;
+const RETRY_MILLIS = 3_000;
+const QUIET_MILLIS = 30_000;
+const MEMBERS_MILLIS = 600_000;
+
+export class Wallet {
+  /** Why the last attempt to verify failed; undefined if it did not. @type {unknown} */
+  failure;
+  /** Whether the stored balance was verified since the page opened. */
+  isFresh = false;
+  /** The cursor of older history at the peers. @type {string | undefined} */
+  older;
+  /** Proven history that is not stored. @type {storage.Stored['history']} */
+  #earlier = [];
+  #membersMillis = 0;
+  /** The newest line of the history when the names were loaded. @type {string | undefined} */
+  #namedUpTo;
+  #stop = new AbortController();
+  #isDue = false;
+  #wake = () => {};
+  #onChange;
+
+  /** @param {string} fingerprint @param {() => void} onChange */
+  constructor(fingerprint, onChange) {
+    this.fingerprint = fingerprint;
+    this.#onChange = onChange;
+    const {seed, client, invitation, account} = this.stored;
+    this.key = Key.of(seed);
+    /** The first key of the account that is shown. */
+    this.account = account ? fromHex(account) : this.key.publicKey;
+    const credential = invitation ? credentialOf(parseLink(invitation), this.key.publicKey) : undefined;
+    this.client = new Client(client, {key: this.key, account: this.account, credential, patienceMillis: 0});
+    this.address = this.client.addressText(addressOf(this.account));
+    this.outbox = new Outbox(this.client, this.key, {
+      read: () => this.stored.outbox,
+      write: outbox => this.store({outbox})
+    });
+  }
+
+  get stored() {
+    const stored = storage.read(this.fingerprint);
+    if (!stored) throw new KindlingError('forgotten', 'This wallet was removed from this browser.');
+    return stored;
+  }
+
+  get history() {
+    const {history} = this.stored;
+    return [...history, ...this.#earlier.filter(line => !history.some(kept => kept.id === line.id))];
+  }
+
+  get isAdmin() {
+    return this.stored.proven?.role === ROLES.admin;
+  }
+
+  /** Whether the rules have references, names and changing keys. */
+  get hasSecondRules() {
+    return (this.stored.proven?.version ?? 0) >= 2;
+  }
+
+  /** @param {Partial<storage.Stored>} change */
+  store(change) {
+    if (this.#stop.signal.aborted) throw new KindlingError('closed', 'This wallet is closed.');
+    storage.write(this.fingerprint, {...this.stored, ...change});
+    this.#onChange();
+  }
+
+  /** @param {number} units */
+  amount(units) {
+    return amountText(this.client.unit, units);
+  }
+
+  /** The proven name of an address; empty if there is none. @param {string} address */
+  nameOf(address) {
+    return this.stored.members.find(member => member.address === address)?.name ?? '';
+  }
+
+  /** @param {Uint8Array} address */
+  label(address) {
+    const text = this.client.addressText(address);
+    return this.nameOf(text) || `${text.slice(0, 9)}…${text.slice(-6)}`;
+  }
+
+  /** @param {Message} payload @param {Uint8Array} [sender] */
+  send(payload, sender = this.account) {
+    this.outbox.add(payload, sender);
+    this.refresh();
+  }
+
+  /** Verifies everything again, at once. */
+  refresh() {
+    this.#isDue = true;
+    this.#wake();
+  }
+
+  async loadMembers() {
+    this.store({members: await listMembers(this.client, this.stored.members)});
+    this.#membersMillis = Date.now();
+  }
+
+  async loadOlder() {
+    this.#earlier = [...this.history, ...(await this.#page(this.older))];
+    this.#onChange();
+  }
+
+  close() {
+    this.#stop.abort();
+    this.#wake();
+  }
+
+  /** Runs until {@link Wallet#close}. */
+  async run() {
+    this.#listen();
+    while (!this.#stop.signal.aborted) {
+      this.#isDue = false;
+      try {
+        await this.#synchronise();
+      } catch (error) {
+        this.failure = error;
+      }
+      if (this.#stop.signal.aborted) return;
+      if (this.failure instanceof KindlingError && ['expired', 'untrusted'].includes(this.failure.code)) {
+        this.store({needsLink: true});
+      }
+      this.#onChange();
+      const millis = this.failure ? RETRY_MILLIS : this.stored.outbox.some(isOpen) ? BUSY_MILLIS : QUIET_MILLIS;
+      if (!this.#isDue) {
+        await new Promise(resolve => {
+          this.#wake = () => resolve(undefined);
+          setTimeout(resolve, millis);
+        });
+      }
+    }
+  }
+
+  async #listen() {
+    while (this.client.charter.rules.voting && !this.#stop.signal.aborted) {
+      try {
+        for await (const transaction of this.client.watch({addresses: [this.address], signal: this.#stop.signal})) {
+          this.#keep([transaction]);
+          this.refresh();
+        }
+      } catch {
+        // The regular refresh reports the failure.
+        await new Promise(resolve => setTimeout(resolve, RETRY_MILLIS));
+      }
+    }
+  }
+
+  async #synchronise() {
+    await this.#prove();
+    const before = this.stored.outbox.length;
+    await this.outbox.flush(transaction => this.#keep([transaction]));
+    this.#isDue ||= this.stored.outbox.length < before;
+    this.#keep(await this.#page(undefined));
+    const newest = this.history[0]?.id;
+    if (newest !== this.#namedUpTo || Date.now() > this.#membersMillis + MEMBERS_MILLIS) {
+      await this.loadMembers();
+      this.#namedUpTo = newest;
+    }
+    if (this.client.charter.rules.voting === undefined) this.#dropReverted();
+  }
+
+  async #prove() {
+    const address = addressOf(this.account);
+    const [role, due, changes] = [
+      entries.role(this.key.publicKey),
+      entries.recoveryDue(address),
+      entries.keyChanges(address)
+    ];
+    const proven = await this.client.prove([address, role, due, changes]);
+    const status = accountIn(proven, role).nonce;
+    const {invitation, outbox} = this.stored;
+    this.isFresh = true;
+    this.failure = undefined;
+    this.store({
+      client: this.client.save(),
+      invitation: status ? undefined : invitation,
+      needsLink: false,
+      proven: {
+        units: accountIn(proven, address).balance,
+        timeMillis: proven.timeMillis,
+        role: status % 4,
+        hasSigners: accountIn(proven, changes).nonce > 0,
+        recoveryDue: accountIn(proven, due).nonce,
+        version: proven.header.version
+      }
+    });
+    if (invitation && !status && !outbox.some(entry => transactionOf(entry).body.join)) {
+      this.outbox.add({join: credentialOf(parseLink(invitation), this.key.publicKey)});
+    }
+  }
+
+  /** Without validators a block can be replaced, so the history is read anew at the next start. */
+  #dropReverted() {
+    this.#earlier = this.history;
+    this.store({history: []});
+  }
+
+  /**
+   * Proves the lines of one page that are not known yet.
+   * @param {string | undefined} before
+   */
+  async #page(before) {
+    const path = `/v1/accounts/${this.address}/history?kind=transaction&count=${PAGE_LINES}`;
+    /** @type {{lines: {id: string}[], next?: string}} */
+    const page = await this.client.ask(peer =>
+      peer.json(before ? `${path}&before=${encodeURIComponent(before)}` : path)
+    );
+    const known = new Set(this.history.map(line => line.id));
+    const ids = page.lines.map(line => line.id).filter(id => !known.has(id));
+    // After a page of only new lines there may be a gap above the stored ones.
+    if (before || !this.#earlier.length || ids.length >= PAGE_LINES) this.older = page.next;
+    return (await this.client.transactions(ids)).map(kept);
+  }
+
+  /** @param {(ProvenTransaction | storage.Stored['history'][0])[]} transactions */
+  #keep(transactions) {
+    if (!transactions.length) return;
+    const all = new Map([...this.stored.history, ...transactions.map(kept)].map(line => [line.id, line]));
+    const own = [...all.values()].sort((a, b) => compareCursors(b.cursor, a.cursor));
+    this.store({history: own.slice(0, HISTORY_KEPT)});
+  }
+
+  /** Whether a key is that of the account that is shown. @param {Uint8Array} key */
+  isOwn(key) {
+    return hex(key) === hex(this.account);
+  }
+}
+
+/** @type {(line: ProvenTransaction | storage.Stored['history'][0]) => storage.Stored['history'][0]} */
+const kept = line => ({...line, body: typeof line.body === 'string' ? line.body : base64(encode('Body', line.body))});

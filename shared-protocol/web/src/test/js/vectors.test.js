@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict';
+import {readFileSync, readdirSync} from 'node:fs';
+import {test} from 'node:test';
+import * as kindling from 'kindling-client';
+
+const {Key, decode, encode, fromHex, hex, verifyProof} = kindling;
+const VECTORS = new URL('../../../../protocol/src/test/resources/vectors/wire/', import.meta.url);
+
+function vector(name) {
+  const lines = readFileSync(new URL(`${name}.txt`, VECTORS), 'utf8')
+    .trimEnd()
+    .split('\n');
+  const derived = Object.fromEntries(lines.filter(line => /^\w/.test(line)).map(line => line.split(' ')));
+  return {
+    ...derived,
+    bytes: fromHex(
+      lines
+        .filter(line => line.startsWith('  '))
+        .join('')
+        .replaceAll(' ', '')
+    )
+  };
+}
+
+const named = start =>
+  readdirSync(VECTORS)
+    .filter(file => file.startsWith(start))
+    .map(file => file.slice(0, -4));
+const key = number => new Key(new Uint8Array(32).fill(number));
+
+/** The same numbers in every run. */
+function seeded(state) {
+  return limit => (state = (state * 48271) % 2147483647) % limit;
+}
+
+test('every kind of transaction has its id, its sender and its signature', () => {
+  assert.ok(named('transaction-').length >= 15);
+  for (const name of named('transaction-')) {
+    const {bytes, id, sender} = vector(name);
+    const {body} = decode('Transaction', bytes);
+    assert.equal(hex(kindling.transactionId(body)), id, name);
+    assert.equal(kindling.addressText('kv', kindling.addressOf(body.sender)), sender, name);
+    assert.deepEqual(kindling.parseAddress('kv', sender.toUpperCase()), kindling.addressOf(body.sender));
+    if (hex(body.sender) === hex(key(1).publicKey)) {
+      assert.deepEqual(encode('Transaction', kindling.signed({body}, key(1))), bytes, name);
+    }
+  }
+});
+
+test('specs, headers and certificates are read', () => {
+  const types = {'network-spec': 'Spec', 'block-header': 'Header', certificate: 'Certificate'};
+  for (const [start, type] of Object.entries(types)) {
+    for (const name of named(start))
+      assert.deepEqual(encode(type, decode(type, vector(name).bytes)), vector(name).bytes);
+  }
+});
+
+test('a second signer completes a transaction', async () => {
+  const request = kindling.requestText(decode('Transaction', vector('payment-partly-signed').bytes));
+  const {transaction} = await kindling.parseRequest(`> ${request.slice(0, 70)}\n> ${request.slice(70)}`);
+  const complete = [2, 3, 4].map(number => hex(encode('Transaction', kindling.signed(transaction, key(number)))));
+  assert.equal(kindling.missingSignatures(transaction), 1);
+  assert.ok(complete.includes(hex(vector('payment-of-two-signers').bytes)));
+});
+
+test('a proof leads through a change of validators and a recovery, also without WebCrypto', async context => {
+  const {bytes, fingerprint} = vector('proof');
+  const proven = await verifyProof(bytes, fingerprint);
+  assert.deepEqual([...proven.accounts.values()], [{balance: 2550, nonce: 3}]);
+  assert.deepEqual(
+    proven.transactions.map(each => each.cursor),
+    ['2.1']
+  );
+  assert.deepEqual(Object.keys(proven.trust.weights), [hex(key(5).publicKey)]);
+  await assert.rejects(verifyProof(bytes, '0'.repeat(64)), {code: 'other-network'});
+  await assert.rejects(verifyProof(bytes, fingerprint, {trust: {...proven.trust, slot: 1e6}}), {code: 'stale'});
+
+  context.mock.method(crypto.subtle, 'importKey', () => Promise.reject(new Error('plain HTTP')));
+  assert.deepEqual((await verifyProof(bytes, fingerprint)).trust, proven.trust);
+  const forged = decode('Proof', bytes.slice());
+  forged.finality.certificate.signatures[0][0] ^= 1;
+  await assert.rejects(verifyProof(encode('Proof', forged), fingerprint), {code: 'forged'});
+});
+
+test('the header of the target is not final, and no step may be left out', async () => {
+  const {bytes, fingerprint} = vector('proof');
+  const proof = decode('Proof', bytes);
+  const changed = change => verifyProof(encode('Proof', {...proof, ...change}), fingerprint);
+  await assert.rejects(changed({header: proof.finality.target, accounts: [], transactions: []}), {code: 'forged'});
+  for (const step of proof.steps) {
+    await assert.rejects(changed({steps: proof.steps.filter(other => other !== step)}), {code: 'untrusted'});
+  }
+});
+
+test('a proof file with any bit flipped is refused', async () => {
+  const {bytes, fingerprint} = vector('proof');
+  const file = encode('Proof', {...decode('Proof', bytes), accounts: []});
+  await verifyProof(file, fingerprint);
+  // Every byte, and every position in a byte.
+  for (let bit = 0; bit < 8 * file.length; bit += 7) {
+    const flipped = file.slice();
+    flipped[bit >> 3] ^= 1 << (bit % 8);
+    await assert.rejects(verifyProof(flipped, fingerprint), kindling.KindlingError, `bit ${bit}`);
+  }
+});
+
+test('random changes of a proof are refused or read as they are written', () => {
+  const random = seeded(Number(process.env.KINDLING_SEED ?? 44));
+  const {bytes} = vector('proof');
+  for (let i = 0; i < Number(process.env.KINDLING_RUNS ?? 2000); i++) {
+    const changed = [...bytes];
+    changed.splice(random(changed.length), random(4), ...Array.from({length: random(4)}, () => random(256)));
+    try {
+      assert.deepEqual([...encode('Proof', decode('Proof', Uint8Array.from(changed)))], changed);
+    } catch (error) {
+      assert.ok(error instanceof kindling.KindlingError, error);
+    }
+  }
+});
+
+test('a link is read and written as by the commands, and refused if it is cut', () => {
+  const {link, fingerprint} = vector('proof');
+  const read = kindling.parseLink(link);
+  assert.equal(hex(read.fingerprint), fingerprint);
+  assert.equal(read.invitation.name, 'Änna');
+  assert.equal(kindling.linkText(read), link);
+  for (let length = 0; length < link.length; length++) {
+    assert.throws(() => kindling.parseLink(link.slice(0, length)), kindling.KindlingError);
+  }
+});
+
+test('words are read as people type them', async () => {
+  const words = await kindling.newWords(new Uint8Array(32).fill(7));
+  const numbered = words.split(' ').map((word, i) => `${i + 1}. ${word.slice(0, 4).toUpperCase()}`);
+  assert.equal(await kindling.parseWords(numbered.reverse().join('\n')), words);
+  await assert.rejects(kindling.parseWords(words.split(' ').reverse().join(' ')), /wrong order/);
+  await assert.rejects(kindling.parseWords(words.replace(/\w+$/, 'xyzzy')), /Word 24/);
+});
+
+test('amounts are read as they are written, and ambiguous ones refused', () => {
+  const random = seeded(44);
+  for (let i = 0; i < 2000; i++) {
+    const unit = {symbol: i % 2 ? '€' : '', decimals: random(10)};
+    const units = random(2 ** 31) * random(2 ** 22);
+    assert.equal(kindling.parseAmount(unit, kindling.amountText(unit, units)), units);
+  }
+  const euro = {symbol: 'EUR', decimals: 2};
+  assert.equal(kindling.parseAmount(euro, '25,5'), 2550);
+  for (const text of ['1,000', '1.000', '1,000.50', '-1', '1e3', '25 USD', '90071992547409.92', '']) {
+    assert.throws(() => kindling.parseAmount(euro, text), {code: 'bad-amount'}, text);
+  }
+});
+
+test('names with joiners survive, and formulas stay text', () => {
+  assert.equal(kindling.shownName(kindling.storedName('👩‍🌾 Anna')), '👩‍🌾 Anna');
+  assert.throws(() => kindling.storedName('An\u202ena'), {code: 'bad-name'});
+  assert.equal(kindling.csv([['=1+1', 'a"b']]), `"'=1+1","a""b"\r\n`);
+});

@@ -26,6 +26,12 @@ final class RulesStory {
         passes("rules-at-random", seed);
     }
 
+    /** In this run, later approvals reach a validator after the upgrade has left it behind in a network with a leak. */
+    @Test
+    void anOutdatedValidatorFinalisesNoChainOfItsOwn() {
+        passes("rules-at-random", 117);
+    }
+
     @Seeds(1)
     void aNewcomerWorksFromASnapshotDespiteForgedChunks(long seed) {
         passes("join-from-snapshot", seed);

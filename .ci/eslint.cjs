@@ -7,5 +7,10 @@ module.exports = [
     files: ['**/*.js'],
     languageOptions: {sourceType: 'script'},
     rules: {'no-undef': 'off', 'no-unused-vars': ['error', {vars: 'local'}]}
+  },
+  {
+    files: ['shared-protocol/web/**/*.js'],
+    languageOptions: {sourceType: 'module'},
+    rules: {'no-unused-vars': ['error', {vars: 'all'}], eqeqeq: 'error', 'max-len': ['error', 120]}
   }
 ];

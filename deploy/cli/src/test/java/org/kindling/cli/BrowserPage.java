@@ -9,7 +9,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +26,13 @@ import java.util.regex.Pattern;
  */
 final class BrowserPage implements AutoCloseable {
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
+    /** Violations that keep people from using the page, as axe-core rates them. */
+    private static final String SERIOUS_VIOLATIONS = """
+            async () => (await axe.run()).violations
+                .filter(rule => ['serious', 'critical'].includes(rule.impact))
+                .flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html))
+            """;
+
     private static final double PATIENCE_MILLIS = 60_000;
     private static final Pattern LOOPBACK = Pattern.compile("(http://127\\.0\\.0\\.1:\\d+|data:).*");
     private static final List<String> QUIET = List.of(
@@ -33,7 +43,7 @@ final class BrowserPage implements AutoCloseable {
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",
-            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+            "--host-resolver-rules=MAP club.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
 
     private final Playwright playwright =
             Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -107,5 +117,27 @@ final class BrowserPage implements AutoCloseable {
     public void close() {
         browser.close();
         playwright.close();
+    }
+
+    /** A new phone of 390 px, with an empty storage. It reports only errors of scripts, because its peers may die. */
+    Page phone(ColorScheme scheme) {
+        BrowserContext context = browser.newContext(new Browser.NewContextOptions()
+                .setViewportSize(390, 780)
+                .setDeviceScaleFactor(1.5)
+                .setHasTouch(true)
+                .setColorScheme(scheme));
+        context.setDefaultTimeout(PATIENCE_MILLIS);
+        screens.add(context);
+        Page page = context.newPage();
+        page.onPageError(complaints::add);
+        return page;
+    }
+
+    @SuppressWarnings("unchecked")
+    static List<String> seriousViolations(Page page) throws IOException {
+        try (InputStream script = BrowserPage.class.getResourceAsStream("/axe.min.js")) {
+            page.evaluate(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        return (List<String>) page.evaluate(SERIOUS_VIOLATIONS);
     }
 }

@@ -18,7 +18,9 @@ import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
+import org.kindling.peer.shell.api.wallet.PublicOptions;
 import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.tracker.Patience;
 
 /** A network with one validator, whose peers run in this process. */
@@ -27,9 +29,21 @@ final class ClubFixture implements AutoCloseable {
     private final Facilities facilities = Facilities.open();
     private final Map<String, RunningPeer> peers = new LinkedHashMap<>();
 
-    ClubFixture(Path directory, String profile) {
+    ClubFixture(Path directory, String profile, String... options) {
         this.directory = directory;
-        succeed("network", "create", "club", "--profile", profile, "--slot", "500ms", "--out", path("club"));
+        succeed(Stream.concat(
+                        Stream.of(
+                                "network",
+                                "create",
+                                "club",
+                                "--profile",
+                                profile,
+                                "--slot",
+                                "500ms",
+                                "--out",
+                                path("club")),
+                        Stream.of(options))
+                .toArray(String[]::new));
     }
 
     static CommandOutput succeed(String... line) {
@@ -85,6 +99,10 @@ final class ClubFixture implements AutoCloseable {
         RunningPeer peer = RunningPeer.start(facilities, options, RunningPeer.ApiAddress.ANY_LOOPBACK_PORT);
         peers.put(options.directory().getFileName().toString(), peer);
         return peer;
+    }
+
+    WalletUrl serveWallets(RunningPeer peer) {
+        return peer.serveWallets(facilities, PublicOptions.plain("127.0.0.1", 0));
     }
 
     void stop(String name) {

@@ -10,8 +10,6 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -35,12 +33,6 @@ import org.kindling.protocol.ledger.Transaction;
 final class StatusPageInputIT {
     private static final String SCRIPT = "<script>document.title='executed'</script>";
     private static final String IMAGE = "<img src=x onerror=\"document.title='executed'\">";
-    /** Violations that keep people from using the page, as axe-core rates them. */
-    private static final String SERIOUS_VIOLATIONS = """
-            async () => (await axe.run()).violations
-                .filter(rule => ['serious', 'critical'].includes(rule.impact))
-                .flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html))
-            """;
 
     @AutoClose
     private MinerCluster cluster;
@@ -133,15 +125,7 @@ final class StatusPageInputIT {
         assertThat(page.locator("#found")).containsText("Block 1");
         assertThat(page.getByRole(AriaRole.LOG)).containsText("accepted");
 
-        page.evaluate(axe());
-
-        assertThat((List<?>) page.evaluate(SERIOUS_VIOLATIONS)).isEmpty();
-    }
-
-    private static String axe() throws IOException {
-        try (InputStream script = StatusPageInputIT.class.getResourceAsStream("/axe.min.js")) {
-            return new String(script.readAllBytes(), UTF_8);
-        }
+        assertThat(BrowserPage.seriousViolations(page)).isEmpty();
     }
 
     private Page open(ColorScheme scheme) throws Exception {

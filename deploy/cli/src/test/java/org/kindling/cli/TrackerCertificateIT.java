@@ -43,6 +43,43 @@ final class TrackerCertificateIT {
     }
 
     @Test
+    void aPeerServesWalletsWithARenewedCertificate() throws Exception {
+        PrivateAuthority authority = PrivateAuthority.create();
+        authority.issue(directory, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
+        CommandOutput.by(
+                "network",
+                "create",
+                "village",
+                "--out",
+                directory.resolve("village").toString());
+        try (Kindling peer = Kindling.start(
+                directory,
+                "peer",
+                "--network",
+                "village",
+                "--data",
+                "me",
+                "--listen",
+                "127.0.0.1:0",
+                "--public-listen",
+                "127.0.0.1:0",
+                "--public-certificate",
+                "fullchain.pem",
+                "--public-key",
+                "privkey.pem",
+                "--json")) {
+            URI url = URI.create(peer.ready().path("wallets").asText());
+            SSLContext client = authority.trusting();
+            Instant first = end(client, url);
+
+            authority.issue(directory, Period.lasting(Duration.ofDays(90)), "localhost", "127.0.0.1");
+
+            assertThat(url).hasScheme("https").hasHost("localhost");
+            Patience.until("the new certificate is used", () -> end(client, url).isAfter(first));
+        }
+    }
+
+    @Test
     void peersFindEachOtherThroughATrackerWhoseCertificateTheyTrust() throws Exception {
         PrivateAuthority authority = PrivateAuthority.create();
         authority.issue(directory, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");

@@ -1,0 +1,130 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.kindling.cli.ClubFixture.succeed;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.ledger.SubmitResult;
+import org.kindling.client.PeerClient;
+import org.kindling.client.TransactionSigner;
+import org.kindling.client.light.VerifiedClient;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.WalletLink;
+import org.kindling.tracker.Patience;
+
+/** The shop of docs/javascript.md, run by Node. Needs {@code npm install} in shared-protocol/web. */
+@Tag("ui")
+final class ShopIT {
+    private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+    private static final int ROUNDS = 5;
+    private static final int PAYMENTS_PER_ROUND = 1_000;
+
+    @TempDir
+    private Path directory;
+
+    private Process shop;
+
+    @AfterEach
+    void killShop() {
+        if (shop != null) {
+            shop.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void booksEveryPaymentOnceAcrossThreeKillsAndTheLossOfItsPeer() throws Exception {
+        try (WalletClub club = new WalletClub(directory, "127.0.0.1")) {
+            club.found();
+            String words = new ObjectMapper()
+                    .readTree(succeed("wallet", "new", club.path("shop.wallet"), "--words", "--json")
+                            .out())
+                    .path("words")
+                    .asText();
+            Wallet wallet = Wallet.open(directory.resolve("shop.wallet"));
+            String link = club.invitation("Shop", "member");
+            VerifiedClient.connect(WalletLink.parse(link), wallet).join();
+            install();
+            List<String> paid = new ArrayList<>();
+
+            shop = start(words, link);
+            for (int round = 0; round < ROUNDS; round++) {
+                int before = paid.size();
+                pay(club, wallet.address(), paid);
+                Patience.until("the shop is at work", () -> booked().size() > before);
+                if (round < 3) {
+                    killShop();
+                    shop = start(words, link);
+                } else if (round == 3) {
+                    club.kill("second");
+                }
+            }
+
+            Patience.until("all is booked", () -> booked().size() >= paid.size());
+            assertThat(booked()).hasSize(ROUNDS * PAYMENTS_PER_ROUND).isEqualTo(paid);
+        }
+    }
+
+    private void install() throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/javascript.md"));
+        int from = page.indexOf("// shop.mjs");
+        Files.writeString(directory.resolve("shop.mjs"), page.substring(from, page.indexOf("```", from)));
+        Files.createSymbolicLink(
+                Files.createDirectory(directory.resolve("node_modules")).resolve("kindling-client"),
+                ROOT.resolve("shared-protocol/web"));
+        Files.createFile(directory.resolve("book.jsonl"));
+    }
+
+    private Process start(String words, String link) throws IOException {
+        ProcessBuilder node = new ProcessBuilder("node", "shop.mjs")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("shop.log").toFile());
+        node.environment().putAll(Map.of("WORDS", words, "LINK", link));
+        return node.start();
+    }
+
+    private static void pay(WalletClub club, Address to, List<String> paid) throws IOException {
+        PeerClient peer = PeerClient.of(Path.of(club.path("me")));
+        Wallet founder = Wallet.open(Path.of(club.founder()));
+        for (int batch = 0; batch < PAYMENTS_PER_ROUND / 50; batch++) {
+            TransactionSigner signer = TransactionSigner.next(peer, peer.network(), founder, Duration.ofDays(1));
+            long nonce = peer.account(founder.address()).nextNonce();
+            List<Transaction> payments = IntStream.range(0, 50)
+                    .mapToObj(i ->
+                            signer.withNonce(nonce + i).sign(Payload.Transfer.to(to, Amount.of(1 + i)), Amount.ZERO))
+                    .toList();
+            Patience.until(
+                    "the peer takes them",
+                    () -> peer.submitAll(payments).stream().allMatch(SubmitResult.Accepted.class::isInstance));
+            payments.forEach(payment -> paid.add(payment.id().hex()));
+        }
+    }
+
+    private List<String> booked() throws IOException {
+        assertThat(shop.isAlive())
+                .as(Files.readString(directory.resolve("shop.log")))
+                .isTrue();
+        return Pattern.compile("\"id\":\"(\\w{64})\".*\\n")
+                .matcher(Files.readString(directory.resolve("book.jsonl")))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+}

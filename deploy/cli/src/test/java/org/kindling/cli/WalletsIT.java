@@ -1,0 +1,276 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.kindling.cli.ClubFixture.succeed;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.SessionRoutes;
+import org.kindling.api.wallet.Cursor;
+import org.kindling.api.wallet.FinalEvent;
+import org.kindling.api.wallet.SessionRequest;
+import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.light.FinalWatch;
+import org.kindling.client.light.VerifiedClient;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.files.FileHash;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.Signature;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.SignIn;
+import org.kindling.protocol.proof.WalletLink;
+import org.kindling.tracker.Patience;
+
+/** Members without a peer, through commands and the Java client. */
+final class WalletsIT {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aWalletJoinsIsPaidByNameAndFollowsItsPaymentsAtAnotherPeer() throws Exception {
+        try (ClubFixture club = club()) {
+            club.serveWallets(club.startValidator());
+            club.serveWallets(club.join("second", "member"));
+            Patience.until(
+                    "the second peer knows both URLs",
+                    () -> link(club, "second").peers().size() == 2);
+            Wallet anna = Wallet.generate();
+            VerifiedClient client = VerifiedClient.connect(invitation(club, "second", "Anna"), anna);
+            awaitFinal(client, client.join());
+
+            pay(club, "anna=25.50");
+            club.stop("second");
+            pay(club, "Anna=1");
+
+            assertThat(client.account(anna.address()).balance().units()).isEqualTo(2_650);
+            List<VerifiedClient.Final> all = payments(client, anna, Cursor.endOf(0), 2);
+            assertThat(payments(client, anna, all.get(0).cursor(), 1)).containsExactly(all.get(1));
+            assertThat(succeed(
+                                    "watch",
+                                    "Anna",
+                                    "--kind",
+                                    "payment",
+                                    "--after",
+                                    all.get(0).cursor().toString(),
+                                    "--count",
+                                    "1",
+                                    "--data",
+                                    club.path("me"))
+                            .out())
+                    .startsWith(all.get(1).cursor() + " ")
+                    .contains("1.00 EUR to ", "(Anna)");
+            assertThat(succeed("wallet", "balance", "Anna", "--data", club.path("me"))
+                            .out()
+                            .strip())
+                    .isEqualTo("26.50 EUR");
+            assertThat(send(club, "--to", "Anna=1,000").err()).contains("ambiguous");
+
+            club.decide("member", "rename", "Anna", "=1+1", "--wait", "final");
+            assertThat(succeed(
+                                    "wallet",
+                                    "history",
+                                    club.path("club/founder.wallet"),
+                                    "--csv",
+                                    "--data",
+                                    club.path("me"))
+                            .out())
+                    .contains(",25.50,", "'=1+1");
+            assertThat(send(club, "--to", "Anna=1").exitCode()).isEqualTo(2);
+
+            club.decide("member", "revoke", "=1+1", "--wait", "final");
+            Patience.until("the removed member is refused", () -> isRefused(client, anna));
+        }
+    }
+
+    @Test
+    void anOutsiderVerifiesANotarisationAfterTheValidatorsHaveChanged() throws Exception {
+        Path minutes = Files.writeString(directory.resolve("minutes.pdf"), "minutes of the meeting");
+        String proof = directory.resolve("minutes.proof").toString();
+        String fingerprint;
+        try (ClubFixture club = club()) {
+            club.startValidator();
+            String id = send(club, "--notarize", minutes.toString()).out().strip();
+            club.join("second", "validator");
+            club.until(
+                    "second",
+                    "it votes",
+                    status -> status.at("/membership/countsAsValidator").asBoolean());
+            club.decide("member", "rename", club.path("club/founder.wallet"), "Treasurer", "--wait", "final");
+            club.decide("member", "revoke", club.path("club/validator-1.wallet"), "--wait", "final");
+            club.until(
+                    "second", "the network rests", status -> status.at("/rules").has("restsUntil"));
+            club.stop("second");
+            club.start(club.options("second"));
+            String data = club.path("second");
+
+            assertThat(succeed("tx", minutes.toString(), "--data", data).out()).contains(id, "(Treasurer)");
+            assertThat(succeed("tx", FileHash.sha256(minutes).hex(), "--data", data)
+                            .out())
+                    .contains(id);
+            assertThat(succeed("wallet", "history", "Treasurer", "--csv", "--data", data)
+                            .out())
+                    .contains(FileHash.sha256(minutes).hex());
+            succeed("prove", minutes.toString(), "--with-name", "--out", proof, "--data", data);
+            fingerprint = club.status("second").at("/network/fingerprint").asText();
+        }
+
+        assertThat(ProofCodec.decode(Files.readAllBytes(Path.of(proof))).steps())
+                .isNotEmpty();
+        assertThat(succeed("verify", proof, minutes.toString(), "--fingerprint", fingerprint)
+                        .out())
+                .contains(
+                        "verified final", "Treasurer", FileHash.sha256(minutes).hex());
+        assertThat(CommandOutput.by("verify", proof, "--fingerprint", "0".repeat(64))
+                        .exitCode())
+                .isEqualTo(5);
+        Files.writeString(minutes, "other minutes");
+        assertThat(CommandOutput.by("verify", proof, minutes.toString(), "--fingerprint", fingerprint)
+                        .exitCode())
+                .isEqualTo(5);
+    }
+
+    @Test
+    void aStrangerGetsThePageAndNothingOfAPrivateNetwork() throws Exception {
+        try (ClubFixture club = club()) {
+            WalletUrl url = club.serveWallets(club.startValidator());
+            WalletLink link = link(club, "me");
+            PeerClient stranger = PeerClient.of(url.text());
+            PeerClient withOperatorsToken =
+                    PeerClient.of(url.text(), Files.readString(directory.resolve("me/api.token")));
+
+            assertThat(stranger.call(PeerRoutes.PAGE.at()))
+                    .contains("Kindling wallet")
+                    .doesNotContain("club");
+            for (ApiRoute<Void, ?> route : List.of(
+                    PeerRoutes.NETWORK, PeerRoutes.PROOF, PeerRoutes.MEMBERS, PeerRoutes.WALLETS, PeerRoutes.STATUS)) {
+                assertStatus(401, () -> stranger.call(route.at()));
+                assertStatus(401, () -> withOperatorsToken.call(route.at()));
+            }
+            assertStatus(403, () -> VerifiedClient.connect(link, Wallet.generate()));
+            KeyPair member =
+                    Wallet.open(directory.resolve("club/founder.wallet")).key();
+            assertStatus(421, () -> signIn(stranger, link, new WalletUrl("https://relay.example"), member));
+
+            PeerClient signedIn = PeerClient.of(url.text(), signIn(stranger, link, url, member));
+            assertThat(signedIn.call(PeerRoutes.MEMBERS.at()).members())
+                    .isNotEmpty()
+                    .allMatch(listed -> listed.presence().isEmpty());
+            for (ApiRoute<Void, ?> route : List.of(
+                    PeerRoutes.STATUS,
+                    PeerRoutes.PEERS,
+                    PeerRoutes.BANS,
+                    PeerRoutes.CAPSULE,
+                    PeerRoutes.METRICS,
+                    PeerRoutes.STOP_MINING)) {
+                assertStatus(404, () -> signedIn.call(route.at()));
+            }
+            assertStatus(429, () -> {
+                for (int i = 0; i < 1_000; i++) {
+                    signedIn.call(PeerRoutes.MEMBERS.at());
+                }
+            });
+            assertThat(stranger.call(SessionRoutes.CHALLENGE.at()).challenge()).isNotEmpty();
+        }
+    }
+
+    private ClubFixture club() {
+        return new ClubFixture(directory, "private", "--unit", "EUR", "--decimals", "2", "--idle", "1h");
+    }
+
+    private static WalletLink link(ClubFixture club, String peer) throws MalformedException {
+        return WalletLink.parse(
+                succeed("wallet", "link", "--data", club.path(peer)).out());
+    }
+
+    private static WalletLink invitation(ClubFixture club, String peer, String name) throws MalformedException {
+        return WalletLink.parse(succeed(
+                        "invite",
+                        "create",
+                        "--wallet",
+                        "--name",
+                        name,
+                        "--admin-key",
+                        club.path("club/founder.wallet"),
+                        "--data",
+                        club.path(peer))
+                .out());
+    }
+
+    private static CommandOutput send(ClubFixture club, String option, String value) {
+        return CommandOutput.by(
+                "wallet",
+                "send",
+                club.path("club/founder.wallet"),
+                option,
+                value,
+                "--wait",
+                "final",
+                "--data",
+                club.path("me"));
+    }
+
+    private static void pay(ClubFixture club, String payment) {
+        CommandOutput output = send(club, "--to", payment);
+        assertThat(output.exitCode()).as(output.err()).isZero();
+    }
+
+    private static void awaitFinal(VerifiedClient client, Hash id) throws IOException {
+        Patience.until("it is proven final", () -> client.transaction(id).isPresent());
+    }
+
+    private static List<VerifiedClient.Final> payments(VerifiedClient client, Wallet wallet, Cursor after, int count)
+            throws IOException {
+        List<VerifiedClient.Final> all = new ArrayList<>();
+        FinalWatch watch = new FinalWatch(
+                List.of(wallet.address().text("kd")), Set.of(FinalEvent.Kind.PAYMENT), Optional.of(after));
+        client.watch(watch, payment -> all.add(payment) && all.size() < count);
+        return all;
+    }
+
+    private static boolean isRefused(VerifiedClient client, Wallet wallet) throws IOException {
+        try {
+            client.account(wallet.address());
+            return false;
+        } catch (ProblemException refused) {
+            return refused.is(Fault.NOT_A_MEMBER);
+        }
+    }
+
+    private static String signIn(PeerClient peer, WalletLink link, WalletUrl reached, KeyPair key) throws IOException {
+        String challenge = peer.call(SessionRoutes.CHALLENGE.at()).challenge();
+        Signature signature = key.sign(new SignIn(link.fingerprint(), reached, challenge, key.publicKey()).digest());
+        return peer.call(
+                        SessionRoutes.SIGN_IN.at(),
+                        new SessionRequest(
+                                reached.text(),
+                                challenge,
+                                key.publicKey(),
+                                key.publicKey(),
+                                signature.bytes().hex(),
+                                Optional.empty()))
+                .token();
+    }
+
+    private static void assertStatus(int status, ThrowingCallable request) {
+        assertThatThrownBy(request)
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refused -> assertThat(refused.status()).isEqualTo(status));
+    }
+}

@@ -7,22 +7,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.core.chain.state.KeyTransactions;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.state.RuleChangeRules;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.trie.StateTrie;
+import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.consensus.finality.VotingRules;
+import org.kindling.peer.core.discovery.RecordFilter;
+import org.kindling.peer.core.discovery.addressbook.AddressBook;
+import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.NetworkGroup;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -34,6 +44,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
@@ -214,6 +225,33 @@ class ForkTest {
         kinds.put("decision", spec -> {
             MemberChange.Content content = new MemberChange.Content(spec.id(), ANNA.publicKey(), Optional.empty(), 0);
             return isSent.test(new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(ADMIN)))));
+        });
+        kinds.put("recovery of validators", spec -> {
+            Checkpoint genesis = new Checkpoint(Slot.GENESIS, any.block());
+            Recovery.Content content =
+                    new Recovery.Content(spec.id(), spec.rulesId(), genesis, List.of(BEN.publicKey()));
+            List<Recovery> recovery = List.of(new Recovery(content, List.of(content.sign(ADMIN))));
+            return BranchFinality.atGenesis(
+                            VotingRules.of(own), any.block(), Map.of(VALIDATOR.publicKey(), 1L, BEN.publicKey(), 1L))
+                    .after(new BranchFinality.Child(
+                            Slot.of(100), any.block(), List.of(), Map.of(), recovery, recovery, Slot.GENESIS))
+                    .fold(after -> !after.mayVote(BEN.publicKey()), fault -> false);
+        });
+        kinds.put("peer record", spec -> {
+            PeerRecord record = new PeerRecord.Content(
+                            spec.id(), BEN.publicKey(), 1, List.of(), List.of(), 0, ChainFixture.NOW + 1)
+                    .sign(BEN);
+            NodeId self = NodeId.of(ADMIN.publicKey());
+            Limits.Discovery limits = Limits.standard().discovery();
+            AddressBook book = new AddressBook(
+                    self,
+                    limits,
+                    NetworkGroup::of,
+                    SavedAddressBook.nothing(),
+                    new RandomChoices(new SplittableRandom(1)));
+            return !new RecordFilter(self, own.id(), limits, book)
+                    .worthChecking(List.of(record), ChainFixture.NOW)
+                    .isEmpty();
         });
         kinds.put("recovery of keys", spec -> {
             KeyRecovery.Content content =

@@ -300,7 +300,8 @@ public final class DiskIndex extends Index {
 
     @Override
     public synchronized Optional<Location> transaction(Hash id) {
-        return find(id, transaction -> transaction.id().equals(id), 1).stream().findFirst();
+        return find(id, transaction -> transaction.id().equals(id), Integer.MAX_VALUE).stream()
+                .findFirst();
     }
 
     @Override

@@ -126,7 +126,7 @@ final class WalletsIT {
             assertThat(succeed("wallet", "history", "Treasurer", "--csv", "--data", data)
                             .out())
                     .contains(FileHash.sha256(minutes).hex());
-            succeed("prove", minutes.toString(), "--with-name", "--out", proof, "--data", data);
+            succeed("prove", minutes.toString(), "--with-name", "--proof", proof, "--data", data);
             fingerprint = club.status("second").at("/network/fingerprint").asText();
         }
 

@@ -43,14 +43,14 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling prove minutes.pdf --data me",
-            "  kindling prove 9f86…0a08 --with-name --out rent.proof --data me"
+            "  kindling prove 9f86…0a08 --with-name --proof rent.proof --data me"
         })
 public final class ProveCommand implements Runnable {
     @Parameters(paramLabel = TransactionArgument.LABEL, description = TransactionArgument.DESCRIPTION)
     private String subject;
 
     @Option(
-            names = "--out",
+            names = "--proof",
             paramLabel = "FILE",
             description =
                     "New file for the proof (default: the name of the file, or the start of the id, with .proof).")

@@ -54,10 +54,10 @@ final class WalletHistoryTest {
     void csvHasNewColumnsAtTheEndAndNoFormulas() throws Exception {
         assertThat(history("--csv").out().lines())
                 .containsExactly(
-                        "height,kind,received,sent,id,block,time,from,to,reference",
-                        "7,transaction,0,12," + ID + "," + BLOCK + ",2026-01-31T18:30:00Z,,kd1bob kd1carol,",
+                        "height,kind,received,sent,id,block,time,from,to,reference,from_name,to_name,notarised",
+                        "7,transaction,0,12," + ID + "," + BLOCK + ",2026-01-31T18:30:00Z,,kd1bob kd1carol,,,,",
                         "6,unknown,5,0," + NO_ID + "," + NO_ID
-                                + ",2026-01-30T18:30:00Z,'+kd1bob,\"'@a,b\",\"'=HYPERLINK(\"\"x\"\")\"");
+                                + ",2026-01-30T18:30:00Z,'+kd1bob,\"'@a,b\",\"'=HYPERLINK(\"\"x\"\")\",,,");
     }
 
     @Test
@@ -121,8 +121,8 @@ final class WalletHistoryTest {
 
         assertThat(output.out().lines().skip(1))
                 .containsExactly(
-                        "4,transaction,0,0," + NO_ID + "," + "4".repeat(64) + ",2026-01-04T12:00:00Z,,,",
-                        "2,transaction,0,0," + NO_ID + "," + "2".repeat(64) + ",2026-01-02T12:00:00Z,,,");
+                        "4,transaction,0,0," + NO_ID + "," + "4".repeat(64) + ",2026-01-04T12:00:00Z,,,,,,",
+                        "2,transaction,0,0," + NO_ID + "," + "2".repeat(64) + ",2026-01-02T12:00:00Z,,,,,,");
         assertThat(output.err()).contains("too old to tell senders, recipients and references");
     }
 }

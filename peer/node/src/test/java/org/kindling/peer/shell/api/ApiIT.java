@@ -84,6 +84,7 @@ final class ApiIT {
         theInstructions();
         theBans();
         theProposals();
+        theWallets();
         theRest();
 
         assertThat(description.seen()).isEqualTo(description.operations());
@@ -305,6 +306,18 @@ final class ApiIT {
         RawResponse lifted = delete("/v1/bans/{whom}", "/v1/bans/203.0.113.7");
         assertThat(lifted.json().getJsonArray("bans")).isEmpty();
         assertThat(delete("/v1/bans/{whom}", "/v1/bans/%20").status()).isEqualTo(400);
+    }
+
+    /** This network has no validators, so nothing in it is final. */
+    private void theWallets() throws Exception {
+        assertThat(get("/v1/wallets").json().getJsonArray("urls")).isEmpty();
+        assertThat(get("/v1/notarisations/{hash}", "/v1/notarisations/" + "ab".repeat(32))
+                        .json()
+                        .getJsonArray("transactions"))
+                .isEmpty();
+        assertThat(get("/v1/proof", "/v1/proof?since=x").json().getString("parameter"))
+                .isEqualTo("since");
+        assertThat(get("/v1/events/final").json().getString("reason")).isEqualTo("no-finality");
     }
 
     private void theRest() throws Exception {

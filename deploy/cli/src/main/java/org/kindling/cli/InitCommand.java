@@ -119,7 +119,7 @@ final class InitCommand implements Callable<Integer> {
                 "",
                 "The network '" + name + "' runs while this command does. Next, in another terminal:",
                 "  invite a member    kindling invite create --admin-key " + founder + " --name NAME"
-                        + (start.servesWallets() ? " --wallet --qr" : "") + start.dataOption(),
+                        + (start.servesWallets() ? " --phone --qr" : "") + start.dataOption(),
                 "  pay a member       kindling wallet send " + founder + " --to NAME=25 --wait final"
                         + start.dataOption(),
                 "  share the work     kindling member promote NAME --role validator --admin-key " + founder

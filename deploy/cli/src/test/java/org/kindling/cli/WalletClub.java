@@ -94,7 +94,7 @@ final class WalletClub implements AutoCloseable {
 
     /** A link whose first peer is the second one. */
     String invitation(String name, String role) {
-        return admin("second", "invite", "create", "--wallet", "--name", name, "--role", role);
+        return admin("second", "invite", "create", "--phone", "--name", name, "--role", role);
     }
 
     String admin(String peer, String... command) {

@@ -202,7 +202,7 @@ final class WalletsIT {
         return WalletLink.parse(succeed(
                         "invite",
                         "create",
-                        "--wallet",
+                        "--phone",
                         "--name",
                         name,
                         "--admin-key",

@@ -41,7 +41,7 @@ final class InvitationOutput {
     private @Nullable Path save;
 
     @Option(
-            names = "--wallet",
+            names = "--phone",
             description = "Print it as a link for a phone, whose wallet then becomes the member; it starts no peer.")
     private boolean isForWallet;
 
@@ -79,7 +79,7 @@ final class InvitationOutput {
                 ? Prediction.ask(peer, content.invitation(), Optional.of(content.role()))
                 : Optional.empty();
         if (isForWallet && content.role().includes(MemberRole.VALIDATOR)) {
-            throw new CommandFailed(ExitCode.USAGE, "a phone cannot be a validator; leave out --wallet or --role");
+            throw new CommandFailed(ExitCode.USAGE, "a phone cannot be a validator; leave out --phone or --role");
         }
         boolean isLink = isForWallet && missing == 0;
         String text = isLink
@@ -124,7 +124,7 @@ final class InvitationOutput {
                                 : "to join with it: kindling join " + named)
                         : "not valid yet: " + Count.of(missing, "more administrator")
                                 + " must approve it with: kindling invite approve " + named
-                                + " --admin-key FILE --data DIR" + (isForWallet ? " --wallet" : ""));
+                                + " --admin-key FILE --data DIR" + (isForWallet ? " --phone" : ""));
     }
 
     private static void record(KnownInvitation invitation, InvitationRecords records, Printer printer) {

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling invite create --data me --admin-key club/founder.wallet --name Anna",
-            "  kindling invite create --data me --admin-key club/founder.wallet --name Ben --wallet --qr",
+            "  kindling invite create --data me --admin-key club/founder.wallet --name Ben --phone --qr",
             "  kindling invite create --data me --admin-key club/founder.wallet --uses 30 --expires 1h --qr",
             "  kindling invite create --data me --admin-key club/founder.wallet --role validator",
             "",

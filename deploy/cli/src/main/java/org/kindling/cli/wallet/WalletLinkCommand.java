@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "link",
         description = {
             "Print the link that opens this network in the wallet of a phone.",
-            "It admits no new member; for that, use 'kindling invite create --wallet'. A wallet that was unused for long gets newer peers and validators from it."
+            "It admits no new member; for that, use 'kindling invite create --phone'. A wallet that was unused for long gets newer peers and validators from it."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

@@ -57,7 +57,7 @@ export class Client {
   }
 
   /**
-   * @param {string} text a link of `kindling wallet link` or `kindling invite create --wallet`
+   * @param {string} text a link of `kindling wallet link` or `kindling invite create --phone`
    * @param {Options} [options]
    */
   static async connect(text, options = {}) {

@@ -40,7 +40,7 @@ export const missingSignatures = ({body, approvals}) => (body.signers ? body.sig
 const withChecksum = content => concat([content, tagged('wallet-link', content).slice(0, 4)]);
 
 /**
- * @param {string} text with a link of `kindling wallet link` or `kindling invite create --wallet`
+ * @param {string} text with a link of `kindling wallet link` or `kindling invite create --phone`
  * @returns {Message} a WalletLink
  */
 export function parseLink(text) {

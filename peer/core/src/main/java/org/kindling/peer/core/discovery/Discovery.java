@@ -282,10 +282,15 @@ public final class Discovery {
         LinkEnd end = LinkEnd.of(LinkEnd.Kind.CLOSED_BY_REMOTE, reason);
         dialFailures.add(new PeerView.Refusal(session.remote(), end, nowMillis));
         if (reason == Fault.FULL || reason == Fault.BANNED || reason == Fault.DISCOURAGED) {
-            book.find(session.node())
-                    .ifPresent(contact -> contact.postponeUntil(nowMillis + choices.atLeast(limits.retryMillisMax())));
+            postpone(session, nowMillis);
         }
         isDue = true;
+    }
+
+    /** Does not dial the remote end of a closed link for a while. Call this after {@link #lost}. */
+    public void postpone(Session session, long nowMillis) {
+        book.find(session.node())
+                .ifPresent(contact -> contact.postponeUntil(nowMillis + choices.atLeast(limits.retryMillisMax())));
     }
 
     /** Whether this dial goes to a manual peer. */

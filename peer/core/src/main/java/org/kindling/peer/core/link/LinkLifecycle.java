@@ -60,7 +60,7 @@ public final class LinkLifecycle {
     /** Starts the protocols on a link whose handshake is complete. */
     void start(Session session, long nowMillis) {
         if (rules.turnsAway(session)) {
-            close(session.link(), Fault.WRONG_VERSION, nowMillis);
+            turnAway(session, nowMillis);
         } else {
             protocols.start(session, admission.isProven(session.link()), nowMillis);
         }
@@ -73,8 +73,14 @@ public final class LinkLifecycle {
             sessions.settled().stream()
                     .filter(rules::turnsAway)
                     .toList()
-                    .forEach(session -> close(session.link(), Fault.WRONG_VERSION, nowMillis));
+                    .forEach(session -> turnAway(session, nowMillis));
         }
+    }
+
+    /** The remote end will dial by itself when it starts with a newer release. */
+    private void turnAway(Session session, long nowMillis) {
+        close(session.link(), Fault.WRONG_VERSION, nowMillis);
+        discovery.postpone(session, nowMillis);
     }
 
     /**
@@ -129,6 +135,9 @@ public final class LinkLifecycle {
                         session.isOutbound() && nowMillis - session.sinceMillis() <= limits.handshakeMillis());
         release(link, LinkEnd.of(LinkEnd.Kind.CLOSED_BY_REMOTE, reason), nowMillis);
         refused.ifPresent(session -> discovery.turnedAway(session, reason, nowMillis));
+        if (reason == Fault.WRONG_VERSION && rules.isOutdated()) {
+            refused.ifPresent(session -> discovery.postpone(session, nowMillis));
+        }
     }
 
     public void dialFailed(LinkId link, String reason, long nowMillis) {

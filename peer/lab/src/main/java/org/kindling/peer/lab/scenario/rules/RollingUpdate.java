@@ -1,6 +1,7 @@
 package org.kindling.peer.lab.scenario.rules;
 
 import java.util.List;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
@@ -10,6 +11,7 @@ import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.Slots;
+import org.kindling.peer.lab.scenario.measure.FactCount;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
@@ -75,7 +77,12 @@ public final class RollingUpdate extends Scenario {
         run.expect(view.rules().versionNeeded() == RuleSet.LATEST_VERSION, late + " does not ask for an update");
         LastSigned signed = view.ownValidator().signed();
         Hash head = view.head().block();
+        FactCount closed = FactCount.of(run.simulation(), Fact.LinkClosed.class);
         run.simulation().run(Slots.of(10));
+        // Each end of a pair may try once, and both report the end of the link.
+        run.expect(
+                closed.count() <= 4L * run.simulation().peers().size(),
+                late + " and the others keep dialling each other: " + closed.count() + " links closed");
         run.expect(
                 view.ownValidator().signed().equals(signed)
                         && view.head().block().equals(head),

@@ -70,6 +70,9 @@ class OutlineTest {
         constants.put("IDontWantMessage.ids", Message.IDS_MAX);
         constants.put("PruneMessage.others", Message.OTHERS_MAX);
         constants.put("CompactBlockMessage.short_ids", Message.SHORT_IDS_MAX);
+        constants.put("CompactBlockMessage.vote_ids", BlockVotes.CAST_MAX);
+        constants.put("ShortGossipMessage.have", Message.IDS_MAX);
+        constants.put("ShortGossipMessage.want", Message.IDS_MAX);
         constants.put("GetBlockTransactionsMessage.positions", Block.TRANSACTIONS_MAX);
         constants.put("BlockTransactionsMessage.transactions", Block.TRANSACTIONS_MAX);
         constants.put("GetHeadersMessage.locator", Message.LOCATOR_MAX);

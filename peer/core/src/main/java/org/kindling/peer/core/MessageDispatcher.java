@@ -32,7 +32,10 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> ping(Message.Ping ping) {
-        components.out.send(link, new Message.Pong(ping.nonce()));
+        components.sessions.pinged(link, nowMillis);
+        long clockMillis =
+                components.gossip.shortForms().areUnderstoodBy(link) ? components.time.toldMillis(nowMillis) : 0;
+        components.out.send(link, new Message.Pong(ping.nonce(), clockMillis));
         return noFault();
     }
 
@@ -99,6 +102,13 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     @Override
     public Optional<Fault> iDontWant(Message.IDontWant iDontWant) {
         components.gossip.onIDontWant(link, iDontWant);
+        return noFault();
+    }
+
+    @Override
+    public Optional<Fault> shortGossip(Message.ShortGossip gossip) {
+        components.gossip.shortForms().received(link, gossip, nowMillis, components.out);
+        handlers.requests.transactions(link, gossip.want(), nowMillis);
         return noFault();
     }
 

@@ -29,11 +29,13 @@ public final class Peer implements Actor {
     private final Handlers handlers;
     private final Timers timers;
     private final PeerView view;
+    private long machineMillis;
     private long nowMillis;
 
     /** @param now start time; no step may be earlier */
     public Peer(PeerSetup setup, RecoveredState recoveredState, Instant now) {
-        this.nowMillis = now.toEpochMilli();
+        this.machineMillis = now.toEpochMilli();
+        this.nowMillis = machineMillis;
         this.components = new PeerComponents(setup, recoveredState, nowMillis);
         this.handlers = new Handlers(components, recoveredState, nowMillis);
         this.timers = new Timers(components, handlers);
@@ -55,8 +57,9 @@ public final class Peer implements Actor {
     @Override
     public Step step(Instant now, Event event) {
         long millis = now.toEpochMilli();
-        Check.invariant(millis >= nowMillis, "time decreased from %s to %s", nowMillis, millis);
-        nowMillis = millis;
+        Check.invariant(millis >= machineMillis, "time decreased from %s to %s", machineMillis, millis);
+        machineMillis = millis;
+        nowMillis = components.time.advanceTo(millis);
         components.chain.advanceTo(nowMillis);
         components.finality.advanceTo(nowMillis);
         components.rest.advanceTo(nowMillis);
@@ -68,6 +71,7 @@ public final class Peer implements Actor {
                 components.sessions.sent(send.link(), send.message(), nowMillis);
             }
         }
-        return new Step(actions, Instant.ofEpochMilli(Math.max(timers.nextDeadlineMillis(nowMillis), nowMillis + 1)));
+        long wakeMillis = components.time.machineMillis(timers.nextDeadlineMillis(nowMillis), nowMillis);
+        return new Step(actions, Instant.ofEpochMilli(Math.max(wakeMillis, millis + 1)));
     }
 }

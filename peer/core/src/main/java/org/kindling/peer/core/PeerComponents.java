@@ -28,6 +28,7 @@ import org.kindling.peer.core.operation.StorageRecovery;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.rules.RuleHandler;
 import org.kindling.peer.core.session.ClockWatch;
+import org.kindling.peer.core.session.CommonTime;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.peer.core.transaction.OwnTransactions;
@@ -57,6 +58,7 @@ final class PeerComponents {
     final Outbox out = new Outbox();
     final PendingOperations operations = new PendingOperations();
     final Sessions sessions;
+    final CommonTime time;
     final ClockWatch clock;
     final Discovery discovery;
     final LocalAddress localAddress;
@@ -98,7 +100,8 @@ final class PeerComponents {
         setup.vouched().ifPresent(chain::require);
         this.secret = new TrackerSecret(setup, chain);
         this.traversal = new Traversal(setup, sessions, discovery, localAddress, secret, out, nowMillis);
-        this.clock = new ClockWatch(sessions, discovery::hasEverAnswered, chain.futureMillisMax());
+        this.time = new CommonTime(setup.spec(), sessions, gossip::hasLink);
+        this.clock = new ClockWatch(sessions, time, discovery::hasEverAnswered, chain.futureMillisMax());
         this.finality = new Finality(setup.spec(), chain, recoveredState, operations);
         this.rules = new RuleHandler(setup, recoveredState.proposals(), chain, sessions, operations, out);
         this.rest = new Rest(setup.spec(), chain, mempool, this::hasMoreThanTransactions, nowMillis);

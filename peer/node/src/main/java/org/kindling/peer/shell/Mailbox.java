@@ -187,6 +187,7 @@ final class Mailbox {
         return switch (MessageKind.of(message)) {
             case HEADERS, COMPACT_BLOCK, FULL_BLOCK, GET_BLOCK_TRANSACTIONS, BLOCK_TRANSACTIONS, VOTES, FINAL -> true;
             case PING, PONG -> true;
+            case SHORT_GOSSIP -> !((Message.ShortGossip) message).want().isEmpty();
             case HELLO,
                     KNOCK,
                     CARRIES,
@@ -208,7 +209,7 @@ final class Mailbox {
 
     private static boolean isGossip(Message message) {
         return switch (MessageKind.of(message)) {
-            case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, COMPACT_BLOCK, PEERS, UNKNOWN -> true;
+            case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, SHORT_GOSSIP, COMPACT_BLOCK, PEERS, UNKNOWN -> true;
             case HELLO,
                     KNOCK,
                     CARRIES,

@@ -116,6 +116,11 @@ public final class Vote {
         return known;
     }
 
+    /** The first eight bytes of the SHA-256 of its encoding, big-endian. */
+    public long shortId() {
+        return hash().bytes().longAt(0);
+    }
+
     /** Verifies the signature. */
     public boolean isTrulySigned(SignatureRule rule) {
         Hash digest = LedgerCodec.voteDigest(content);

@@ -167,8 +167,21 @@ public sealed interface Message {
         }
     }
 
-    /** The response to {@link Ping}. */
-    record Pong(long nonce) implements Message {
+    /**
+     * The response to {@link Ping}.
+     *
+     * @param clockMillis the clock of the sender's machine, Unix time; 0 if it is not told, as always to a receiver
+     *     that has sent no {@link ShortGossip}
+     */
+    record Pong(long nonce, long clockMillis) implements Message {
+        public Pong {
+            Check.argument(clockMillis >= 0, "time %s is negative", clockMillis);
+        }
+
+        public Pong(long nonce) {
+            this(nonce, 0);
+        }
+
         @Override
         public <R> R fold(MessageCases<R> cases) {
             return cases.pong(this);
@@ -323,14 +336,25 @@ public sealed interface Message {
 
     /**
      * A new block with a {@link #shortId} in place of each transaction, in order, since the receiver most likely has
-     * them (compare BIP 152). Votes are included in full.
+     * them (compare BIP 152).
+     *
+     * @param voteIds the {@link Vote#shortId} of each cast vote in place of the vote; only for a receiver that has sent
+     *     a {@link ShortGossip}
      */
-    record CompactBlock(BlockHeader header, List<Long> shortIds, BlockVotes votes) implements Message {
+    record CompactBlock(BlockHeader header, List<Long> shortIds, BlockVotes votes, List<Long> voteIds)
+            implements Message {
         public CompactBlock {
+            voteIds = Bounds.list(voteIds, BlockVotes.CAST_MAX, "ids of votes");
+            Check.argument(voteIds.isEmpty() || votes.cast().isEmpty(), "both votes and ids of votes");
             // ShortIds is immutable, and a copy would box every id.
             if (!(shortIds instanceof ShortIds) || shortIds.size() > SHORT_IDS_MAX) {
                 shortIds = Bounds.list(shortIds, SHORT_IDS_MAX, "short ids");
             }
+        }
+
+        /** With the votes in full. */
+        public CompactBlock(BlockHeader header, List<Long> shortIds, BlockVotes votes) {
+            this(header, shortIds, votes, List.of());
         }
 
         /** The first eight bytes of a transaction id, big-endian. */
@@ -341,6 +365,27 @@ public sealed interface Message {
         @Override
         public <R> R fold(MessageCases<R> cases) {
             return cases.compactBlock(this);
+        }
+    }
+
+    /**
+     * Gossip by short ids. An empty one only tells that the sender reads them.
+     *
+     * @param have transactions and votes that the sender has not sent in full
+     * @param want what the sender requests in full: such transactions and votes, or a {@link CompactBlock} whose votes
+     *     it lacks
+     * @param duplicates how many transactions and votes from the receiver were known already, since the last such count
+     */
+    record ShortGossip(List<Long> have, List<Long> want, int duplicates) implements Message {
+        public ShortGossip {
+            have = Bounds.list(have, IDS_MAX, "announced ids");
+            want = Bounds.list(want, IDS_MAX, "requested ids");
+            Check.argument(duplicates >= 0, "%s duplicates", duplicates);
+        }
+
+        @Override
+        public <R> R fold(MessageCases<R> cases) {
+            return cases.shortGossip(this);
         }
     }
 

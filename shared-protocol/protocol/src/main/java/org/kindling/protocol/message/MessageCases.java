@@ -100,4 +100,9 @@ public interface MessageCases<R> {
         return unknown(new Message.Unknown(
                 /* kind= */ 32, Bytes.wrap(serves.url().text().getBytes(StandardCharsets.US_ASCII))));
     }
+
+    /** Programs written for earlier versions get it as an unknown kind without content. */
+    default R shortGossip(Message.ShortGossip gossip) {
+        return unknown(new Message.Unknown(/* kind= */ 33, Bytes.wrap(new byte[0])));
+    }
 }

@@ -40,7 +40,8 @@ public enum MessageKind {
     INTRODUCE,
     PROPOSAL,
     SNAPSHOT,
-    WALLET_URL;
+    WALLET_URL,
+    SHORT_GOSSIP;
 
     private static final MessageCases<MessageKind> CASES = new MessageCases<>() {
         @Override
@@ -196,6 +197,11 @@ public enum MessageKind {
         @Override
         public MessageKind snapshot(Message.Snapshot snapshot) {
             return SNAPSHOT;
+        }
+
+        @Override
+        public MessageKind shortGossip(Message.ShortGossip gossip) {
+            return SHORT_GOSSIP;
         }
 
         @Override

@@ -60,7 +60,7 @@ final class EnvelopeReader {
             case HELLO -> hello(in.getHello());
             case GOODBYE -> goodbye(in.getGoodbye());
             case PING -> new Message.Ping(in.getPing().getNonce());
-            case PONG -> new Message.Pong(in.getPong().getNonce());
+            case PONG -> new Message.Pong(in.getPong().getNonce(), in.getPong().getClockMillis());
             case GET_PEERS -> new Message.GetPeers(in.getGetPeers().getMost());
             case PEERS ->
                 new Message.Peers(
@@ -74,6 +74,11 @@ final class EnvelopeReader {
             case I_HAVE -> new Message.IHave(ids(in.getIHave().getIdsList()));
             case I_WANT -> new Message.IWant(ids(in.getIWant().getIdsList()));
             case I_DONT_WANT -> new Message.IDontWant(ids(in.getIDontWant().getIdsList()));
+            case SHORT_GOSSIP ->
+                new Message.ShortGossip(
+                        in.getShortGossip().getHaveList(),
+                        in.getShortGossip().getWantList(),
+                        in.getShortGossip().getDuplicates());
             case GRAFT -> new Message.Graft();
             case PRUNE -> prune(in.getPrune());
             case COMPACT_BLOCK -> compactBlock(in.getCompactBlock());
@@ -138,7 +143,10 @@ final class EnvelopeReader {
 
     private static Message compactBlock(CompactBlockMessage in) throws MalformedException {
         return new Message.CompactBlock(
-                LedgerReader.header(in.getHeader()), in.getShortIdsList(), LedgerReader.blockVotes(in.getVotes()));
+                LedgerReader.header(in.getHeader()),
+                in.getShortIdsList(),
+                LedgerReader.blockVotes(in.getVotes()),
+                in.getVoteIdsList());
     }
 
     private static Message votes(VotesMessage in) throws MalformedException {

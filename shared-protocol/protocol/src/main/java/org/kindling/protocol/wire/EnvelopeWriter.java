@@ -50,6 +50,7 @@ import org.kindling.protocol.schema.PingMessage;
 import org.kindling.protocol.schema.PongMessage;
 import org.kindling.protocol.schema.PruneMessage;
 import org.kindling.protocol.schema.ReceiptMessage;
+import org.kindling.protocol.schema.ShortGossipMessage;
 import org.kindling.protocol.schema.SpecMessage;
 import org.kindling.protocol.schema.TransactionMessage;
 import org.kindling.protocol.schema.TransactionsMessage;
@@ -83,7 +84,7 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
 
     @Override
     public EnvelopeMessage.Builder pong(Message.Pong pong) {
-        return out.setPong(PongMessage.newBuilder().setNonce(pong.nonce()));
+        return out.setPong(PongMessage.newBuilder().setNonce(pong.nonce()).setClockMillis(pong.clockMillis()));
     }
 
     @Override
@@ -151,7 +152,8 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
     public EnvelopeMessage.Builder compactBlock(Message.CompactBlock compactBlock) {
         CompactBlockMessage.Builder compact = CompactBlockMessage.newBuilder()
                 .setHeader(LedgerCodec.toSchema(compactBlock.header().fields()))
-                .addAllShortIds(compactBlock.shortIds());
+                .addAllShortIds(compactBlock.shortIds())
+                .addAllVoteIds(compactBlock.voteIds());
         if (!compactBlock.votes().isEmpty()) {
             compact.setVotes(LedgerCodec.toSchema(compactBlock.votes()));
         }
@@ -234,6 +236,14 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
     @Override
     public EnvelopeMessage.Builder snapshot(Message.Snapshot snapshot) {
         return out.setSnapshot(SnapshotCodec.toSchema(snapshot.step()));
+    }
+
+    @Override
+    public EnvelopeMessage.Builder shortGossip(Message.ShortGossip gossip) {
+        return out.setShortGossip(ShortGossipMessage.newBuilder()
+                .addAllHave(gossip.have())
+                .addAllWant(gossip.want())
+                .setDuplicates(gossip.duplicates()));
     }
 
     @Override

@@ -75,16 +75,22 @@ final class LedgerMessages {
     private static Message compactBlock(CanonicalCursor in) throws MalformedException {
         BlockHeader header = LedgerReader.header(
                 in.nested(CompactBlockMessage.HEADER_FIELD_NUMBER).rest());
-        long[] shortIds = {};
-        if (in.startsField(CompactBlockMessage.SHORT_IDS_FIELD_NUMBER)) {
+        ShortIds shortIds = shortIds(in, CompactBlockMessage.SHORT_IDS_FIELD_NUMBER);
+        BlockVotes votes = OnePassReader.votes(in, CompactBlockMessage.VOTES_FIELD_NUMBER);
+        ShortIds voteIds = shortIds(in, CompactBlockMessage.VOTE_IDS_FIELD_NUMBER);
+        in.end();
+        return new Message.CompactBlock(header, shortIds, votes, voteIds);
+    }
+
+    private static ShortIds shortIds(CanonicalCursor in, int field) {
+        long[] ids = {};
+        if (in.startsField(field)) {
             ByteBuffer packed = ByteBuffer.wrap(in.nested().rest()).order(ByteOrder.LITTLE_ENDIAN);
             CanonicalCursor.expect(packed.hasRemaining() && packed.remaining() % Long.BYTES == 0);
-            shortIds = new long[packed.remaining() / Long.BYTES];
-            packed.asLongBuffer().get(shortIds);
+            ids = new long[packed.remaining() / Long.BYTES];
+            packed.asLongBuffer().get(ids);
         }
-        BlockVotes votes = OnePassReader.votes(in, CompactBlockMessage.VOTES_FIELD_NUMBER);
-        in.end();
-        return new Message.CompactBlock(header, new ShortIds(shortIds), votes);
+        return new ShortIds(ids);
     }
 
     private static List<Hash> ids(CanonicalCursor in, int field) {

@@ -91,6 +91,17 @@ final class SampleMessages {
                         Samples.votingBlock().header(),
                         List.of(),
                         Samples.votingBlock().votes()));
+        all.put(
+                "compact-block-vote-ids",
+                new Message.CompactBlock(
+                        Samples.votingBlock().header(),
+                        List.of(),
+                        BlockVotes.NONE,
+                        List.of(Samples.vote(5, 6).shortId())));
+        all.put(
+                "short-gossip",
+                new Message.ShortGossip(List.of(Samples.vote(5, 6).shortId(), -1L), List.of(7L), 32));
+        all.put("pong-clock", new Message.Pong(-1, Samples.NOW_MILLIS));
         all.put("votes", new Message.Votes(List.of(Samples.vote(5, 6), Samples.vote(6, 7))));
         all.put("final", new Message.Final(Samples.certificate()));
         all.put(

@@ -52,14 +52,20 @@ public final class BlockHandler {
     }
 
     /** @return the fault of the link, if any */
-    public Optional<Fault> received(LinkId from, Message.CompactBlock compact, long nowMillis) {
-        BlockHeader header = compact.header();
+    public Optional<Fault> received(LinkId from, Message.CompactBlock message, long nowMillis) {
+        BlockHeader header = message.header();
         gossip.noteBlock(from, header.id());
+        Optional<Message.CompactBlock> compact = gossip.shortForms().withVotes(message);
+        if (compact.isEmpty() && !chain.hasBlock(header.id())) {
+            // With the header alone, the full block would be fetched.
+            gossip.shortForms().requestWithVotes(from, header.id(), out);
+            return Optional.empty();
+        }
         Optional<Fault> fault = headers.offer(from, header, nowMillis);
-        if (fault.isPresent()) {
+        if (fault.isPresent() || compact.isEmpty()) {
             return fault;
         }
-        Offer offer = new Offer(from, compact);
+        Offer offer = new Offer(from, compact.get());
         if (!isWanted(header.id())) {
             compactBlocks.setAside(offer);
         } else if (!compactBlocks.isCovered(header.id(), from)) {

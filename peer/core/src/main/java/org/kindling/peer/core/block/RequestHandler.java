@@ -181,6 +181,16 @@ public final class RequestHandler {
         notFound(to, missing);
     }
 
+    /** Answers a request by short ids. What no longer waits is left out: it is in a block, or is no transaction. */
+    public void transactions(LinkId to, List<Long> shortIds, long nowMillis) {
+        List<Transaction> found = shortIds.stream()
+                .distinct()
+                .flatMap(id -> mempool.findShort(id).stream())
+                .filter(transaction -> sessions.allowsResponse(to, transaction.sizeBytes(), nowMillis))
+                .toList();
+        gossip.answerShort(to, found, nowMillis, out);
+    }
+
     private void notFound(LinkId to, List<Hash> missing) {
         if (!missing.isEmpty()) {
             out.send(to, new Message.NotFound(missing));

@@ -1,5 +1,6 @@
 package org.kindling.peer.core.congestion;
 
+import org.kindling.peer.core.consensus.stake.ProposerSlot;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -32,6 +33,9 @@ final class CongestionControl {
     private static final int UNSENT_SLOT_SHARE = 8;
     /** Smaller blocks are late for other reasons, such as a wrong clock. */
     private static final int LOAD_BYTES = 16 * 1024;
+
+    /** The first fallback proposer leaves the block of the first proposer this long to cross home lines. */
+    private static final long FALLBACK_MILLIS_MIN = 125;
 
     private final long slotMillis;
     private final FallbackWait fallbackWait;
@@ -142,8 +146,8 @@ final class CongestionControl {
     }
 
     /**
-     * How long after the beginning of its turn a fallback proposer waits for the block of an earlier one; 0 without
-     * load.
+     * How long after the beginning of its turn a fallback proposer waits for the block of an earlier one; without
+     * load 0, unless slots are short.
      * Rationale: if all made blocks because one is late, that would add to the load and leave several branches.
      * Small blocks do not shorten the wait, because they say nothing about the next large one.
      *
@@ -154,7 +158,8 @@ final class CongestionControl {
         if (unsentBytes > 0) {
             return fallbackWait.maxMillis;
         }
-        return waitingBytes < LOAD_BYTES ? 0 : fallbackWait.millis();
+        long least = Math.max(0, FALLBACK_MILLIS_MIN - slotMillis / ProposerSlot.RANKS);
+        return Math.max(least, waitingBytes < LOAD_BYTES ? 0 : fallbackWait.millis());
     }
 
     /** Upper bound for the size of the transactions in an own block. */

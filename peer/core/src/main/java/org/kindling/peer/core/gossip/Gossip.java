@@ -26,7 +26,8 @@ import org.kindling.protocol.message.ShortIds;
  * <p>Own messages go to every link. Rationale: flood publishing works even if mesh members drop messages.
  *
  * <p>Foreign messages go to the mesh in full, and their ids to a few other links once per heartbeat. Rationale: peers
- * that the mesh misses can then request them.
+ * that the mesh misses can then request them. A mesh member that has them earlier from others gets only {@link
+ * ShortForms}.
  *
  * <p>Only checked content is relayed: {@link #filterNew} selects what needs a check, {@link #relay} takes what has
  * passed it.
@@ -45,6 +46,7 @@ public final class Gossip {
     private final Limits.Gossip limits;
     private final Mesh mesh;
     private final SeenTransactions seen;
+    private final ShortForms shortForms;
     private final TransactionRequests transactionRequests;
     private final Deque<List<Hash>> history = new ArrayDeque<>();
     private final List<Block> recentBlocks = new ArrayList<>();
@@ -57,6 +59,7 @@ public final class Gossip {
         this.limits = limits;
         this.mesh = new Mesh(limits, random);
         this.seen = new SeenTransactions(limits.seenMax());
+        this.shortForms = new ShortForms(mesh, seen);
         this.transactionRequests = new TransactionRequests(limits.wantedPerLink(), limits.wantTimeoutMillis());
         this.history.addFirst(new ArrayList<>());
         this.nextHeartbeatMillis = nowMillis + random.nextLong(limits.heartbeatMillis());
@@ -74,6 +77,15 @@ public final class Gossip {
     public void lost(LinkId link) {
         mesh.lost(link);
         transactionRequests.lost(link);
+    }
+
+    public ShortForms shortForms() {
+        return shortForms;
+    }
+
+    /** In a private network, only links of members take part in gossip. */
+    public boolean hasLink(LinkId link) {
+        return mesh.find(link).isPresent();
     }
 
     public boolean isInMesh(LinkId link) {
@@ -94,6 +106,7 @@ public final class Gossip {
             }
             seen.addHolder(transaction.id(), from);
         }
+        shortForms.noteDuplicates(from, received.size() - unchecked.size());
         return unchecked;
     }
 
@@ -175,7 +188,31 @@ public final class Gossip {
             markKnown(transaction.id());
             remember(transaction.id());
         });
-        push(accepted, mesh.members(), nowMillis, out);
+        for (GossipLink member : mesh.members()) {
+            if (member.shortLink().isLazy()) {
+                announceShort(accepted, member, nowMillis);
+            } else {
+                member.shortLink().relayed(push(accepted, member, nowMillis, out));
+            }
+        }
+    }
+
+    private void announceShort(List<Transaction> transactions, GossipLink to, long nowMillis) {
+        for (Transaction transaction : transactions) {
+            if (lacks(to, transaction.id())) {
+                to.shortLink().announce(transaction.shortId());
+                shortForms.announceBy(nowMillis + ShortForms.BATCH_MILLIS);
+            }
+        }
+    }
+
+    /** Sends transactions that a link has requested by their short ids, unless they are on their way. */
+    public void answerShort(LinkId to, List<Transaction> found, long nowMillis, Outbox out) {
+        mesh.find(to).filter(any -> !found.isEmpty()).ifPresent(gossipLink -> {
+            gossipLink.shortLink().hadToRequest(found.size());
+            found.forEach(transaction -> gossipLink.requests(transaction.id()));
+            push(found, gossipLink, nowMillis, out);
+        });
     }
 
     /** Sends own transactions, which are on disk, to every link. */
@@ -184,7 +221,7 @@ public final class Gossip {
             markKnown(transaction.id());
             remember(transaction.id());
         });
-        push(own, new ArrayList<>(mesh.all()), nowMillis, out);
+        mesh.all().forEach(gossipLink -> push(own, gossipLink, nowMillis, out));
     }
 
     /** Announces waiting transactions to every link again, at most {@link #ANNOUNCED_MAX}. */
@@ -199,21 +236,23 @@ public final class Gossip {
         }
     }
 
-    private void push(List<Transaction> transactions, List<GossipLink> to, long nowMillis, Outbox out) {
-        for (GossipLink gossipLink : to) {
-            MessagePacker messagePacker = new MessagePacker(gossipLink, out);
-            for (Transaction transaction : transactions) {
-                if (!lacks(gossipLink, transaction.id())) {
-                    continue;
-                }
-                if (gossipLink.isBusy()) {
-                    gossipLink.queue(transaction);
-                } else {
-                    messagePacker.add(transaction);
-                }
+    /** @return how many were sent or queued */
+    private int push(List<Transaction> transactions, GossipLink to, long nowMillis, Outbox out) {
+        MessagePacker messagePacker = new MessagePacker(to, out);
+        int sent = 0;
+        for (Transaction transaction : transactions) {
+            if (!lacks(to, transaction.id())) {
+                continue;
             }
-            messagePacker.finish(nowMillis);
+            if (to.isBusy()) {
+                to.queue(transaction);
+            } else {
+                messagePacker.add(transaction);
+            }
+            sent++;
         }
+        messagePacker.finish(nowMillis);
+        return sent;
     }
 
     private boolean lacks(GossipLink gossipLink, Hash transaction) {
@@ -397,11 +436,20 @@ public final class Gossip {
 
     private void push(Block block, List<GossipLink> to, Outbox out) {
         Message.CompactBlock compact = null;
+        Message.CompactBlock shortened = null;
+        block.votes().cast().forEach(shortForms::remember);
         for (GossipLink gossipLink : to) {
             if (gossipLink.lacksBlock(block.id())) {
                 compact = compact == null ? compact(block) : compact;
                 gossipLink.tell(block.header());
-                out.send(gossipLink.link(), compact);
+                if (gossipLink.shortLink().isUnderstood()
+                        && !block.votes().cast().isEmpty()) {
+                    shortened = shortened == null ? ShortForms.shortened(compact) : shortened;
+                    gossipLink.shortLink().shortened(compact);
+                    out.send(gossipLink.link(), shortened);
+                } else {
+                    out.send(gossipLink.link(), compact);
+                }
             }
         }
     }
@@ -414,6 +462,7 @@ public final class Gossip {
 
     /** Sends an own vote, whose record is on disk, to every link. */
     public void publish(Vote own, Outbox out) {
+        shortForms.remember(own);
         Message message = new Message.Votes(List.of(own));
         mesh.all().forEach(gossipLink -> out.send(gossipLink.link(), message));
     }
@@ -421,6 +470,7 @@ public final class Gossip {
     /** Relays new votes to the mesh, batched with others that arrive at about the same time. */
     public void relay(LinkId from, List<Vote> newVotes) {
         newVotes.forEach(vote -> mesh.noteVoteSource(vote.validator(), from));
+        newVotes.forEach(shortForms::remember);
         votes.add(from, newVotes);
     }
 
@@ -435,7 +485,9 @@ public final class Gossip {
     public List<LinkId> wake(long nowMillis, Outbox out) {
         if (votes.isDue(nowMillis)) {
             votes.send(mesh.members(), out);
+            shortForms.announceBy(nowMillis);
         }
+        shortForms.wake(nowMillis, out);
         if (nowMillis < nextHeartbeatMillis) {
             return List.of();
         }
@@ -446,6 +498,7 @@ public final class Gossip {
         mesh.maintain(nowMillis, out);
         mesh.all().forEach(gossipLink -> ping(gossipLink, nowMillis, out));
         announceRecent(out);
+        shortForms.reportDuplicates(out);
         history.addFirst(new ArrayList<>());
         while (history.size() > limits.historyHeartbeats()) {
             history.removeLast();
@@ -470,6 +523,7 @@ public final class Gossip {
                     .limit(ANNOUNCED_MAX)
                     .toList();
             announce(gossipLink.link(), unseen, out);
+            unseen.forEach(id -> seen.addHolder(id, gossipLink.link()));
             for (Block block : recentBlocks) {
                 if (gossipLink.lacksBlock(block.id())) {
                     gossipLink.tell(block.header());
@@ -481,7 +535,7 @@ public final class Gossip {
     }
 
     public long nextDeadlineMillis() {
-        return Math.min(nextHeartbeatMillis, votes.nextDeadline());
+        return Math.min(nextHeartbeatMillis, Math.min(votes.nextDeadline(), shortForms.nextDeadlineMillis()));
     }
 
     /** Sends transactions to one link, in messages within the limits of message and frame. */

@@ -24,6 +24,7 @@ final class GossipLink {
     private final Set<Hash> declined = BoundedMap.set(DECLINED_MAX);
     private final Set<Hash> blocks = BoundedMap.set(BLOCKS_MAX);
     private final SendWindow window = new SendWindow();
+    private final ShortLink shortLink = new ShortLink();
     /** Transactions that wait for the window, the oldest first. */
     private final Deque<Queued> queued = new ArrayDeque<>(0);
 
@@ -79,6 +80,10 @@ final class GossipLink {
 
     boolean wants(Hash transaction) {
         return !declined.contains(transaction);
+    }
+
+    ShortLink shortLink() {
+        return shortLink;
     }
 
     SendWindow window() {

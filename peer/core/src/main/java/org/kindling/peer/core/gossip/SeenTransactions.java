@@ -3,6 +3,7 @@ package org.kindling.peer.core.gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.message.Message;
 
 /**
  * Recently received transactions and the links that have them. Bounded; removing the oldest entry costs one redundant
@@ -38,10 +40,12 @@ final class SeenTransactions {
 
     private final Map<Hash, Entry> entries;
     private final Set<Hash> included;
+    private final Map<Long, Hash> byShortId;
 
     SeenTransactions(int entriesMax) {
         this.entries = new BoundedMap<>(entriesMax);
         this.included = BoundedMap.set(Math.max(1, entriesMax / OTHERS_PER_INCLUDED));
+        this.byShortId = new BoundedMap<>(Math.max(1, entriesMax / OTHERS_PER_INCLUDED));
     }
 
     /** Whether the transaction is known to be correctly signed. */
@@ -100,7 +104,23 @@ final class SeenTransactions {
     }
 
     private Entry entry(Hash transaction) {
-        return entries.computeIfAbsent(transaction, id -> new Entry());
+        Entry entry = entries.get(transaction);
+        if (entry == null) {
+            entry = new Entry();
+            entries.put(transaction, entry);
+            byShortId.put(Message.CompactBlock.shortId(transaction), transaction);
+        }
+        return entry;
+    }
+
+    /** A transaction that has arrived lately, whatever has become of it. */
+    Optional<Hash> withShortId(long shortId) {
+        return Optional.ofNullable(byShortId.get(shortId));
+    }
+
+    boolean isInCheck(Hash transaction) {
+        Entry entry = entries.get(transaction);
+        return entry != null && !entry.isValid;
     }
 
     void addHolder(Hash transaction, LinkId link) {

@@ -58,21 +58,30 @@ final class VoteBatch {
     }
 
     void send(List<GossipLink> members, Outbox out) {
-        members.forEach(member -> send(member.link(), out));
+        members.forEach(member -> relay(member, out));
         waiting.clear();
         dueMillis = Long.MAX_VALUE;
     }
 
-    private void send(LinkId to, Outbox out) {
+    private void relay(GossipLink to, Outbox out) {
         List<Vote> missing = new ArrayList<>();
         waiting.forEach((vote, holders) -> {
-            if (!holders.contains(to)) {
+            if (!holders.contains(to.link())) {
                 missing.add(vote);
             }
         });
-        for (int from = 0; from < missing.size(); from += BlockVotes.CAST_MAX) {
-            int end = Math.min(missing.size(), from + BlockVotes.CAST_MAX);
-            out.send(to, new Message.Votes(missing.subList(from, end)));
+        if (to.shortLink().isLazy()) {
+            missing.forEach(vote -> to.shortLink().announce(vote.shortId()));
+        } else {
+            to.shortLink().relayed(missing.size());
+            send(to.link(), missing, out);
+        }
+    }
+
+    static void send(LinkId to, List<Vote> votes, Outbox out) {
+        for (int from = 0; from < votes.size(); from += BlockVotes.CAST_MAX) {
+            int end = Math.min(votes.size(), from + BlockVotes.CAST_MAX);
+            out.send(to, new Message.Votes(votes.subList(from, end)));
         }
     }
 

@@ -64,6 +64,7 @@ public final class LinkProtocols {
             traversal.settled(session, nowMillis);
             carriers.settled(link);
             walletUrls.settled(link);
+            gossip.shortForms().offer(link, out);
             gossip.settled(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
             finality.sendState(link, nowMillis, out);
             rules.settled(link);

@@ -13,9 +13,9 @@ import org.kindling.protocol.identity.NodeId;
  * Detects a wrong local clock: it is off if three quarters of the reference clocks say so. These are the local clock
  * and those of peers that have ever answered a dial.
  *
- * <p>A wrong clock is reported and stops production and votes, but is never adjusted. Rationale: an adjusted clock
- * could be manipulated by other peers, while a wrong one only produces blocks that others refuse (Bitcoin Core has
- * stopped adjusting its time for the same reason).
+ * <p>A wrong clock is reported and stops production and votes. Beyond what {@link CommonTime} corrects, it is never
+ * adjusted. Rationale: an adjusted clock could be manipulated by other peers, while a wrong one only produces blocks
+ * that others refuse (Bitcoin Core has stopped adjusting its time for the same reason).
  *
  * <p>Rationale for the reference clocks: inbound peers select themselves, while an attacker that controls most outbound
  * links can withhold our blocks anyway. The threshold is three quarters instead of half because other clocks deviate
@@ -27,6 +27,7 @@ public final class ClockWatch {
     private static final int CLOCKS_TO_JUDGE_MIN = 4;
 
     private final Sessions sessions;
+    private final CommonTime time;
     private final Predicate<NodeId> hasEverAnswered;
     private final long offMillisMax;
     private long nextUpdateMillis;
@@ -37,8 +38,9 @@ public final class ClockWatch {
      * @param hasEverAnswered whether a peer has ever answered a dial
      * @param offMillisMax largest tolerated difference between clocks
      */
-    public ClockWatch(Sessions sessions, Predicate<NodeId> hasEverAnswered, long offMillisMax) {
+    public ClockWatch(Sessions sessions, CommonTime time, Predicate<NodeId> hasEverAnswered, long offMillisMax) {
         this.sessions = sessions;
+        this.time = time;
         this.hasEverAnswered = hasEverAnswered;
         this.offMillisMax = offMillisMax;
     }
@@ -55,7 +57,8 @@ public final class ClockWatch {
 
     /** Whether the clock of any linked peer, inbound or outbound, agrees with the local one. */
     public boolean isConfirmedByAnyLink() {
-        return sessions.settled().stream().anyMatch(session -> Math.abs(session.clockOffsetMillis()) <= offMillisMax);
+        return sessions.settled().stream()
+                .anyMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax);
     }
 
     /** Estimated offset of other clocks to the local one; with too few clocks to judge, the smallest offset. */
@@ -87,6 +90,7 @@ public final class ClockWatch {
     private void update(long nowMillis, Outbox out) {
         nextUpdateMillis = nowMillis + UPDATE_MILLIS;
         linksCompared = sessions.settled().size();
+        time.follow();
         long offset = offsetMillis();
         boolean wasOff = isOff;
         isOff = Math.abs(offset) > offMillisMax;
@@ -105,13 +109,13 @@ public final class ClockWatch {
         return least > 0 ? least : Math.min(most, 0);
     }
 
-    /** Offsets of all reference clocks, the local one first. */
+    /** Offsets of all reference clocks to the time that this peer aims at, the local one first. */
     private List<Long> offsetsMillis() {
         List<Long> offsets = new ArrayList<>();
         offsets.add(0L);
         for (Session session : sessions.settled()) {
             if (session.isOutbound() || hasEverAnswered.test(session.node())) {
-                offsets.add(session.clockOffsetMillis());
+                offsets.add(session.clockOffsetMillis() - time.remainingMillis());
             }
         }
         return offsets;

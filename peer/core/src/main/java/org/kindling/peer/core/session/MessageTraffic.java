@@ -84,6 +84,12 @@ record MessageTraffic(TrafficClass trafficClass, int weight, Optional<ResponseKi
                         ((Message.GetBlocks) message).ids().size(),
                         ResponseKind.BLOCK);
             case GET_BLOCK_TRANSACTIONS -> itemRequest(TrafficClass.SYNC_REQUEST, 1, ResponseKind.BLOCK_TRANSACTIONS);
+            case SHORT_GOSSIP ->
+                new MessageTraffic(
+                        TrafficClass.GENERAL,
+                        1 + ((Message.ShortGossip) message).want().size(),
+                        Optional.empty(),
+                        List.of());
             case SNAPSHOT -> snapshot(((Message.Snapshot) message).step());
             case PONG -> response(ResponseKind.PONG);
             case PEERS -> response(ResponseKind.PEERS);

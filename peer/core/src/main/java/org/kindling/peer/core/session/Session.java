@@ -23,6 +23,7 @@ public final class Session {
     private long lastSeenMillis;
     private long usefulAtMillis;
     private long nextPingAtMillis;
+    private long lastPongMillis;
     private long pingNonce;
     private long pingSentAtMillis = Long.MIN_VALUE;
 
@@ -38,7 +39,7 @@ public final class Session {
     }
 
     /**
-     * Clock offset that remains if the remote end wrote its Hello at any time between these two moments.
+     * Clock offset that remains if the remote end has read its clock at any time between these two moments.
      *
      * <p>Rationale: on a busy machine a Hello may wait for seconds before it is handled. An offset that this delay
      * explains is no clock error.
@@ -137,7 +138,7 @@ public final class Session {
         return linkRateLimiter().receivedBytes();
     }
 
-    /** Minimum offset of the remote clock at its Hello; negative if it was behind. */
+    /** Minimum offset of the remote clock at its Hello, or at its last pong that told it; negative if it was behind. */
     public long clockOffsetMillis() {
         return clockOffsetMillis;
     }
@@ -179,8 +180,19 @@ public final class Session {
         return new Message.Ping(nonce);
     }
 
-    void pong(long nonce, long nowMillis) {
-        if (pingSentAtMillis != Long.MIN_VALUE && nonce == pingNonce) {
+    /** Postpones the next ping, but not the first, and to at most this long after the last one. */
+    void postponePing(long untilMillis, long gapMillisMax) {
+        if (pingMillis != Long.MAX_VALUE && pingSentAtMillis == Long.MIN_VALUE) {
+            nextPingAtMillis = Math.max(nextPingAtMillis, Math.min(untilMillis, lastPongMillis + gapMillisMax));
+        }
+    }
+
+    void pong(Message.Pong pong, long nowMillis) {
+        if (pingSentAtMillis != Long.MIN_VALUE && pong.nonce() == pingNonce) {
+            if (pong.clockMillis() > 0) {
+                clockOffsetMillis = offset(pong.clockMillis(), pingSentAtMillis, nowMillis);
+            }
+            lastPongMillis = nowMillis;
             latestPingMillis = nowMillis - pingSentAtMillis;
             pingMillis = Math.min(pingMillis, latestPingMillis);
             pingSentAtMillis = Long.MIN_VALUE;

@@ -36,6 +36,8 @@ import org.kindling.protocol.message.Message;
  * refused before our Hello, so that the remote end never has to choose.
  */
 public final class Sessions {
+    private static final int PINGS_SKIPPED_MAX = 4;
+
     private static final double JITTER = 0.2;
     private static final int SECRET_BYTES = 16;
     private static final long UNKNOWN = Long.MIN_VALUE;
@@ -271,9 +273,16 @@ public final class Sessions {
         find(link).ifPresent(session -> session.markAlive(nowMillis));
     }
 
+    /** The pings of one end show both ends that the link works, so the other end needs only few of its own. */
+    public void pinged(LinkId link, long nowMillis) {
+        find(link)
+                .ifPresent(session -> session.postponePing(
+                        nowMillis + limits.pingMillis() * 5 / 4, PINGS_SKIPPED_MAX * limits.pingMillis()));
+    }
+
     /** Measures the round trip of a ping. */
     public void pong(LinkId link, Message.Pong pong, long nowMillis) {
-        find(link).ifPresent(session -> session.pong(pong.nonce(), nowMillis));
+        find(link).ifPresent(session -> session.pong(pong, nowMillis));
     }
 
     /** Scores a fault and returns its consequence; a fault on an unknown link has none. */

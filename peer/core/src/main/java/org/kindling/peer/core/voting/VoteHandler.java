@@ -59,6 +59,7 @@ public final class VoteHandler {
     public void received(LinkId from, List<Vote> votes) {
         gossip.noteVotes(from, votes);
         List<Vote> unchecked = votes.stream().filter(this::isWorthChecking).toList();
+        gossip.shortForms().noteDuplicates(from, votes.size() - unchecked.size());
         if (!unchecked.isEmpty() && inCheck.size() + unchecked.size() <= IN_CHECK_MAX) {
             inCheck.addAll(unchecked);
             Token token = out.compute(new CheckVotes(unchecked));

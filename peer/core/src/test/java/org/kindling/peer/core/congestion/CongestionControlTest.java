@@ -10,6 +10,7 @@ import org.kindling.protocol.ledger.Transaction;
 
 final class CongestionControlTest {
     private static final long SLOT = 1_000;
+    private static final long WAIT_WITHOUT_LOAD = 125 - SLOT / 16;
     private static final long IN_TIME = 100;
     private static final long LATE = 900;
     private static final int LOADED = 100_000;
@@ -142,12 +143,12 @@ final class CongestionControlTest {
         }
 
         assertThat(control.fallbackWaitMillis(LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
-        assertThat(control.fallbackWaitMillis(500, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(500, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
     }
 
     @Test
     void aStandInWaitsLongerThanBlocksUsuallyTake() {
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
 
         for (int i = 0; i < 20; i++) {
             control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
@@ -156,6 +157,11 @@ final class CongestionControlTest {
 
         full(20, 5 * SLOT);
         assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(SLOT / 2);
+    }
+
+    @Test
+    void withTheDefaultSlotAStandInDoesNotWaitWithoutLoad() {
+        assertThat(new CongestionControl(2_000).fallbackWaitMillis(500, 0)).isZero();
     }
 
     @Test
@@ -181,7 +187,7 @@ final class CongestionControlTest {
         }
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
     }
 
     @Test
@@ -191,7 +197,7 @@ final class CongestionControlTest {
         full(50, 100 * SLOT);
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isZero();
+        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
     }
 
     @Test

@@ -566,6 +566,14 @@ final class Fingerprint
     }
 
     @Override
+    public Fingerprint shortGossip(Message.ShortGossip gossip) {
+        kind(141).number(gossip.duplicates()).number(gossip.have().size());
+        gossip.have().forEach(this::number);
+        gossip.want().forEach(this::number);
+        return this;
+    }
+
+    @Override
     public Fingerprint servesWallets(Message.ServesWallets serves) {
         return kind(40);
     }

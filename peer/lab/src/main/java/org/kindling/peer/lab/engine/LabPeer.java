@@ -173,9 +173,12 @@ public final class LabPeer {
         plan = plan.with(to -> to.rulesVersionMax = RuleSet.LATEST_VERSION);
     }
 
-    /** Sets the clock skew from the next start on; negative if the clock is behind. */
+    /** Sets the clock skew; negative if the clock is behind. That of a running peer can only grow. */
     public void setClockAhead(Duration ahead) {
-        Check.argument(actor == null, "peer %s is running", index);
+        Check.argument(
+                actor == null || ahead.compareTo(clockAhead) >= 0,
+                "the clock of the running peer %s cannot go back",
+                index);
         clockAhead = ahead;
     }
 

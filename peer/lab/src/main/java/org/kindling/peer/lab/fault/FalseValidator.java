@@ -173,7 +173,7 @@ public final class FalseValidator implements Actor {
         faultCounts.count(isInvented ? "lie-state" : "lie-twin");
         BlockHeader conflicting = conflictingHeaders.computeIfAbsent(
                 honest.header().id(), id -> conflicting(honest.header(), isInvented));
-        return Optional.of(new Message.CompactBlock(conflicting, honest.shortIds(), honest.votes()));
+        return Optional.of(new Message.CompactBlock(conflicting, honest.shortIds(), honest.votes(), honest.voteIds()));
     }
 
     /** A second block for the same slot: equally valid with a time 1 ms later, or invalid with a wrong state root. */

@@ -107,7 +107,7 @@ final class Forgery {
     private Message.CompactBlock forged(BlockHeader.Fields fields, Message.CompactBlock honest) {
         BlockHeader header = new BlockHeader(fields);
         forgedIds.add(header.id());
-        return new Message.CompactBlock(header, honest.shortIds(), honest.votes());
+        return new Message.CompactBlock(header, honest.shortIds(), honest.votes(), honest.voteIds());
     }
 
     private static BlockHeader.Fields withWork(BlockHeader.Fields fields) {

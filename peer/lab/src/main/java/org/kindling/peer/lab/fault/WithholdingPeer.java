@@ -66,7 +66,7 @@ public final class WithholdingPeer implements Actor {
                     PEERS,
                     RECEIPT,
                     UNKNOWN -> false;
-            case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, GRAFT, PRUNE, VOTES, FINAL -> false;
+            case TRANSACTIONS, I_HAVE, I_WANT, I_DONT_WANT, SHORT_GOSSIP, GRAFT, PRUNE, VOTES, FINAL -> false;
             case GET_HEADERS, GET_BLOCKS, GET_BLOCK_TRANSACTIONS, NOT_FOUND -> false;
         };
     }

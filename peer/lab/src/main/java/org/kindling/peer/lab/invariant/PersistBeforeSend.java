@@ -125,7 +125,7 @@ final class PersistBeforeSend implements Invariant {
                     SPEC,
                     GET_PEERS,
                     RECEIPT -> Optional.empty();
-            case GRAFT, PRUNE, UNKNOWN -> Optional.empty();
+            case GRAFT, PRUNE, SHORT_GOSSIP, UNKNOWN -> Optional.empty();
             case I_WANT, I_DONT_WANT, GET_BLOCKS, GET_BLOCK_TRANSACTIONS, NOT_FOUND -> Optional.empty();
         };
     }

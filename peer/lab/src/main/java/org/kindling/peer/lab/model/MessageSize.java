@@ -125,7 +125,9 @@ public final class MessageSize implements MessageCases<Integer> {
 
     @Override
     public Integer compactBlock(Message.CompactBlock compactBlock) {
-        return HEADER + compactBlock.shortIds().size() * Long.BYTES + votes(compactBlock.votes());
+        return HEADER
+                + (compactBlock.shortIds().size() + compactBlock.voteIds().size()) * Long.BYTES
+                + votes(compactBlock.votes());
     }
 
     @Override
@@ -197,6 +199,11 @@ public final class MessageSize implements MessageCases<Integer> {
     @Override
     public Integer snapshot(Message.Snapshot snapshot) {
         return SnapshotCodec.encode(snapshot.step()).length;
+    }
+
+    @Override
+    public Integer shortGossip(Message.ShortGossip gossip) {
+        return Integer.BYTES + (gossip.have().size() + gossip.want().size()) * Long.BYTES;
     }
 
     @Override

@@ -67,6 +67,7 @@ import org.kindling.peer.lab.scenario.rules.MinersUpgrade;
 import org.kindling.peer.lab.scenario.rules.NetworkAtRest;
 import org.kindling.peer.lab.scenario.rules.RollingUpdate;
 import org.kindling.peer.lab.scenario.rules.RulesAtRandom;
+import org.kindling.peer.lab.scenario.rules.ShortSlots;
 
 /** The catalogue of scenarios. */
 public final class Scenarios {
@@ -153,8 +154,10 @@ public final class Scenarios {
             new InvitationUsedTwice(),
             new FounderGone(),
             new RandomAdministration(),
+            RandomAdministration.inShortSlots(),
             new RollingUpdate(),
             new NetworkAtRest(),
+            new ShortSlots(),
             new AdministratorsRecover(),
             new MinersUpgrade(),
             new JoinFromSnapshot(),

@@ -28,6 +28,12 @@ final class AdministrationStory {
         ScenarioAssert.passes(new RandomAdministration(), seed, FOUNDERS_MAX);
     }
 
+    @Seeds(2)
+    @Tag("processes")
+    void randomAdministrationKeepsAllPromisesInShortSlots(long seed) {
+        ScenarioAssert.passes(RandomAdministration.inShortSlots(), seed, FOUNDERS_MAX);
+    }
+
     @Seeds(500)
     @Tag("long")
     void randomAdministrationKeepsAllPromisesWithManySeeds(long seed) {

@@ -54,4 +54,9 @@ final class RulesStory {
     void aRestIsNoStall() {
         passes("network-at-rest", 1);
     }
+
+    @Test
+    void shortSlotsWorkWithOrdinaryClocks() {
+        passes("short-slots", 1);
+    }
 }

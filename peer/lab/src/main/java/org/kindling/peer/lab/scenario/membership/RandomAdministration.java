@@ -2,6 +2,7 @@ package org.kindling.peer.lab.scenario.membership;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.SnapshotFact;
 import org.kindling.peer.lab.fault.HomeFaults;
@@ -12,9 +13,11 @@ import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.measure.FactCount;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.rules.RuleCommands;
+import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.membership.MembershipRules;
 
 /**
  * A club is administered at random ({@link ClubPlan}). Commands pass the checks of the real ones.
@@ -24,6 +27,8 @@ import org.kindling.protocol.ledger.Voting;
  */
 public final class RandomAdministration extends Scenario {
     private static final int STEPS = 30;
+    private static final long SHORT_SLOT_MILLIS = 500;
+    private static final long CLOCK_MILLIS_MAX = 1_000;
     /** A stopped validator still counts as running for four slots. */
     private static final int PAUSE_SLOTS_MIN = 5;
 
@@ -32,34 +37,52 @@ public final class RandomAdministration extends Scenario {
 
     private final ClubPlan plan;
     private final boolean isDrawn;
+    private final boolean hasShortSlots;
 
     public RandomAdministration() {
-        this(ClubPlan.draw(0, 0), /* isDrawn= */ false);
+        this(ClubPlan.draw(0, 0), /* isDrawn= */ false, /* hasShortSlots= */ false);
+    }
+
+    /** With the slots of {@code kindling init}, and ordinary clocks in a private network. */
+    public static RandomAdministration inShortSlots() {
+        return new RandomAdministration(ClubPlan.draw(0, 0), /* isDrawn= */ false, /* hasShortSlots= */ true);
     }
 
     /** The scenario of one plan, whatever the seed. */
     public RandomAdministration(ClubPlan plan) {
-        this(plan, /* isDrawn= */ true);
+        this(plan, /* isDrawn= */ true, /* hasShortSlots= */ false);
     }
 
-    private RandomAdministration(ClubPlan plan, boolean isDrawn) {
+    private RandomAdministration(ClubPlan plan, boolean isDrawn, boolean hasShortSlots) {
         super(
-                "random-administration",
+                hasShortSlots ? "random-administration-in-short-slots" : "random-administration",
                 7,
                 "Administrators invite, remove and appoint at random among faults, with 1 to 7 validators; blocks become final, outsiders get none, members link, nothing accepted is lost, and the status is true.",
                 Voting.Stall.WAIT);
         this.plan = plan;
         this.isDrawn = isDrawn;
+        this.hasShortSlots = hasShortSlots;
+    }
+
+    @Override
+    public ConsensusSetup consensusSetup(int peers) {
+        return hasShortSlots
+                ? new ConsensusSetup(peers, SHORT_SLOT_MILLIS, Voting.Stall.WAIT)
+                : super.consensusSetup(peers);
     }
 
     @Override
     public Scenario drawn(long seed) {
-        return isDrawn ? this : new RandomAdministration(ClubPlan.draw(seed, STEPS));
+        return isDrawn ? this : of(ClubPlan.draw(seed, STEPS));
     }
 
     @Override
     public List<Scenario> smaller() {
-        return plan.smaller().stream().<Scenario>map(RandomAdministration::new).toList();
+        return plan.smaller().stream().map(this::of).toList();
+    }
+
+    private Scenario of(ClubPlan other) {
+        return new RandomAdministration(other, /* isDrawn= */ true, hasShortSlots);
     }
 
     @Override
@@ -98,6 +121,12 @@ public final class RandomAdministration extends Scenario {
         FactCount snapshots = FactCount.of(run.simulation(), SnapshotFact.Taken.class);
         ClubPromises promises = new ClubPromises(club);
         run.note("a " + Slug.of(plan.access()) + " network with validators on " + club.machines());
+        if (hasShortSlots && plan.access() == MembershipRules.Access.PRIVATE) {
+            SplittableRandom clocks = run.simulation().random().stream("clocks");
+            club.machines()
+                    .forEach(machine -> machine.setClockAhead(
+                            Duration.ofMillis(clocks.nextLong(-CLOCK_MILLIS_MAX, CLOCK_MILLIS_MAX))));
+        }
         run.startPeers(club.machines(), Slots.of(1));
         promises.expectAll();
         boolean isFinalising = true;

@@ -103,7 +103,7 @@ public final class RuleCommands {
                                 before + 1, view.finality().lastHeight().value())
                         .anyMatch(height ->
                                 view.headerAt(Height.of(height)).orElseThrow().transactionCount() > 0),
-                Slots.of(0.05),
+                Slots.of(0.01),
                 Slots.of(50));
         run.expect(isFinal, "a payment does not become final");
         return Slots.in(simulation.elapsed().minus(from));

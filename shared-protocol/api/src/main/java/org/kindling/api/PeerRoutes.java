@@ -73,7 +73,8 @@ public final class PeerRoutes {
     public static final ApiRoute<SubmitAllRequest, SubmitAllAnswer> SUBMIT_ALL =
             change(Method.POST, "/v1/txs", SubmitAllRequest.class, SubmitAllAnswer.class);
 
-    public static final ApiRoute<Void, TransactionAnswer> TRANSACTION = get("/v1/txs/{id}", TransactionAnswer.class);
+    public static final ApiRoute<Void, TransactionAnswer> TRANSACTION =
+            get("/v1/txs/{id}", TransactionAnswer.class, "wait");
 
     public static final ApiRoute<Void, MempoolAnswer> MEMPOOL =
             get("/v1/mempool", MempoolAnswer.class, "after", "count");

@@ -215,7 +215,7 @@ public final class KindlingClient {
                     target.requireReachable(peer);
                     isReachable = true;
                 }
-                Optional<TransactionAnswer> found = peer.transaction(id);
+                Optional<TransactionAnswer> found = peer.transaction(id, target);
                 if (found.isPresent() && target.isReached(found.get(), peer)) {
                     return found.get();
                 }

@@ -2,6 +2,7 @@ package org.kindling.client;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.kindling.api.link.PeersAnswer;
 import org.kindling.api.status.InstructionRequest;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.client.http.EventReader;
+import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.ServerKind;
 import org.kindling.protocol.crypto.Hash;
@@ -98,6 +100,23 @@ public final class PeerClient extends RouteClient {
     /** Empty if the peer does not know it. */
     public Optional<TransactionAnswer> transaction(Hash id) throws IOException {
         return find(PeerRoutes.TRANSACTION.at(id.hex()));
+    }
+
+    /**
+     * As {@link #transaction(Hash)}, but if the target is finality, the peer answers at the moment of it, or after two
+     * seconds. Peers of earlier releases answer at once.
+     */
+    public Optional<TransactionAnswer> transaction(Hash id, WaitTarget target) throws IOException {
+        if (target instanceof WaitTarget.Final) {
+            try {
+                return find(PeerRoutes.TRANSACTION.at(id.hex()).with("wait", "final"));
+            } catch (ProblemException refused) {
+                if (refused.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                    throw refused;
+                }
+            }
+        }
+        return transaction(id);
     }
 
     /** @param address in bech32m, such as {@code kd1…} */

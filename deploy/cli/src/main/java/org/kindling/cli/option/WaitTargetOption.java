@@ -134,7 +134,7 @@ public final class WaitTargetOption {
 
         /** Why the target is not reached yet; empty when it is. */
         private Optional<String> missing(Hash id, PeerClient client) throws IOException {
-            Optional<TransactionAnswer> found = client.transaction(id);
+            Optional<TransactionAnswer> found = client.transaction(id, waitTarget);
             if (found.isEmpty()) {
                 return Optional.of("the peer does not know transaction " + id.hex());
             }

@@ -150,6 +150,7 @@ paths:
       operationId: transaction
       summary: "Status of a transaction: pending, in a block (with the status of that block), or dropped (submitted here, and void for good or replaced)"
       parameters:
+        - {name: wait, in: query, description: "Answer as soon as the transaction is final, and after two seconds at the latest", schema: {type: string, enum: [final]}}
         - {name: id, in: path, required: true, schema: {type: string, pattern: "^[0-9a-f]{64}$"}}
       responses:
         "200": {description: "Transaction", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}

@@ -5,6 +5,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.BlocksAnswer;
 import org.kindling.api.chain.BranchesAnswer;
@@ -236,7 +237,18 @@ public final class ReadHandlers {
 
     /** Pending here, or in a block. */
     public Future<TransactionAnswer> transaction(RoutingContext context) {
-        return transaction(Parameters.hash(context, "id", "a transaction id"));
+        Hash id = Parameters.hash(context, "id", "a transaction id");
+        Set<String> wait = Parameters.words(context, "wait");
+        if (wait.isEmpty()) {
+            return transaction(id);
+        }
+        if (!wait.equals(Set.of("final"))) {
+            throw Parameters.bad("wait", "the only value of wait is final");
+        }
+        if (!peer.spec().voting().isOn()) {
+            throw ApiError.NO_FINALITY.rejection();
+        }
+        return FinalWait.of(peer, context.vertx().getOrCreateContext(), () -> transaction(id));
     }
 
     /** The first notarisations of a document that are in blocks. */

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.api.ApiDescription;
@@ -52,6 +53,25 @@ final class FinalityIT {
                             .getJsonObject("final")
                             .getLong("height"))
                     .isGreaterThanOrEqualTo(height);
+        }
+    }
+
+    @Test
+    void aClientThatWaitsForFinalityIsAnsweredWithIt() throws Exception {
+        try (ApiFixture peer = ApiFixture.validating(directory)) {
+            Transaction payment = peer.payment(0);
+            String path = "/v1/txs/" + payment.id().hex() + "?wait=";
+            assertThat(peer.get(path + "final").status())
+                    .as("an unknown transaction")
+                    .isEqualTo(404);
+            assertThat(peer.get(path + "soon").json().getString("parameter")).isEqualTo("wait");
+            assertThat(peer.post("/v1/txs", ApiFixture.body(payment)).status()).isEqualTo(202);
+
+            // Each answer before the final one takes two seconds; without waiting, there would be hundreds.
+            assertThat(IntStream.range(0, 30))
+                    .anySatisfy(request -> assertThat(
+                                    get(peer, "/v1/txs/{id}", path + "final").getString("status"))
+                            .isEqualTo("final"));
         }
     }
 

@@ -1,0 +1,56 @@
+package org.kindling.peer.shell.api.route;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.kindling.api.chain.Confirmation;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.peer.boundary.VotingFact;
+import org.kindling.peer.shell.PeerAccess;
+
+/** Holds the answer about a transaction back until it is final, for a limited time, so that clients need not poll. */
+final class FinalWait {
+    private static final long WAIT_MILLIS_MAX = 2_000;
+    private static final Set<Confirmation> OPEN =
+            EnumSet.of(Confirmation.PENDING, Confirmation.AVAILABLE, Confirmation.JUSTIFIED);
+
+    private final Supplier<Future<TransactionAnswer>> lookup;
+    private final Promise<TransactionAnswer> answer = Promise.promise();
+    private boolean isOver;
+
+    private FinalWait(Supplier<Future<TransactionAnswer>> lookup) {
+        this.lookup = lookup;
+    }
+
+    /** @param loop of the request */
+    static Future<TransactionAnswer> of(PeerAccess peer, Context loop, Supplier<Future<TransactionAnswer>> lookup) {
+        FinalWait wait = new FinalWait(lookup);
+        PeerAccess.Subscription subscription = peer.listen(fact -> {
+            if (fact instanceof VotingFact.Finalised) {
+                loop.runOnContext(here -> wait.look());
+            }
+        });
+        long timer = loop.owner().setTimer(WAIT_MILLIS_MAX, fired -> {
+            wait.isOver = true;
+            wait.look();
+        });
+        wait.look();
+        return wait.answer.future().onComplete(done -> {
+            subscription.cancel();
+            loop.owner().cancelTimer(timer);
+        });
+    }
+
+    private void look() {
+        if (!answer.future().isComplete()) {
+            lookup.get().onFailure(answer::tryFail).onSuccess(found -> {
+                if (isOver || !OPEN.contains(found.status())) {
+                    answer.tryComplete(found);
+                }
+            });
+        }
+    }
+}

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Start a private network, and run its first peer until Ctrl-C or 'kindling stop'.",
-            "The network has the latest rules, rests while there are no transactions, lets each member write 1 MiB a day for free, and pays no rewards. 'kindling"
+            "The network has the latest rules, makes a payment final within about a second, rests while there are no transactions, lets each member write 1 MiB a day for free, and pays no rewards. 'kindling"
                     + " network create' has all other choices."
         },
         mixinStandardHelpOptions = true,
@@ -69,6 +69,7 @@ final class InitCommand implements Callable<Integer> {
                     "create",
                     "--profile=private",
                     "--idle=1h",
+                    "--slot=500ms",
                     "--quota=1MiB",
                     "--reward=0",
                     "--vote-reward=0",

@@ -12,10 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.kindling.api.json.Json;
@@ -33,14 +29,12 @@ import org.kindling.localnet.process.Stopper;
  */
 public final class AnvilBench {
     private static final long TRANSFER_GAS = 21_000;
-    private static final int CONNECTIONS = PaymentLoad.CONNECTIONS;
     private static final long POLL_MILLIS = 20;
     private static final Duration START_MAX = Duration.ofSeconds(20);
     private static final Duration MINED_MAX = Duration.ofMinutes(10);
 
     private final String program;
-    private final int accounts;
-    private final int transactions;
+    private final RequestLoad load;
     private final Path directoryPath;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
@@ -51,10 +45,9 @@ public final class AnvilBench {
      * @param program path or name of anvil
      * @param directoryPath working directory of anvil
      */
-    public AnvilBench(String program, int accounts, int transactions, Path directoryPath, Consumer<String> progress) {
+    public AnvilBench(String program, RequestLoad load, Path directoryPath, Consumer<String> progress) {
         this.program = program;
-        this.accounts = accounts;
-        this.transactions = transactions;
+        this.load = load;
         this.directoryPath = directoryPath;
         this.progress = progress;
     }
@@ -85,35 +78,29 @@ public final class AnvilBench {
     private record Accounts(List<String> result) {}
 
     /** The figures. */
-    public record Result(long minedPerSecond, double cpuMillisPerTransaction) {}
+    public record Result(
+            long minedPerSecond,
+            double cpuMillisPerTransaction,
+            @JsonInline RequestLoad.Result requests) {}
 
     public Result run() {
         Process anvil = start();
-        ExecutorService pool = Executors.newFixedThreadPool(CONNECTIONS);
+        int transactions = load.transactions();
         try {
             progress.accept("signing " + transactions + " payments for anvil");
-            List<List<Batch>> requests = sign();
+            List<List<String>> payments = sign();
             progress.accept("sending them");
             Duration cpuBefore = cpu(anvil);
             long startNanos = System.nanoTime();
-            List<CompletableFuture<Void>> senders = new ArrayList<>();
-            requests.forEach(own -> senders.add(CompletableFuture.runAsync(() -> send(own), pool)));
-            senders.forEach(AnvilBench::await);
+            RequestLoad.Result requests =
+                    load.send(new RequestLoad.Server(url, "", answer -> answer.contains("\"error\"")), payments);
             awaitMined();
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             double cpuMillis = cpu(anvil).minus(cpuBefore).toMillis();
-            return new Result(Math.round(transactions / seconds), Rounding.thousandths(cpuMillis / transactions));
+            return new Result(
+                    Math.round(transactions / seconds), Rounding.thousandths(cpuMillis / transactions), requests);
         } finally {
-            pool.shutdownNow();
             stop(anvil);
-        }
-    }
-
-    private static void await(CompletableFuture<Void> sender) {
-        try {
-            sender.join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof StartFailed reason ? reason : new StartFailed(failed.toString(), failed);
         }
     }
 
@@ -141,7 +128,7 @@ public final class AnvilBench {
                             "--port",
                             Integer.toString(port),
                             "--accounts",
-                            Integer.toString(accounts),
+                            Integer.toString(load.accounts()),
                             "--block-time",
                             "1",
                             "--disable-block-gas-limit",
@@ -176,48 +163,43 @@ public final class AnvilBench {
         }
     }
 
-    /** Has all payments signed before the time starts, and groups them into the requests of each connection. */
-    private List<List<Batch>> sign() {
+    /** Has all payments signed before the time starts. */
+    private List<List<String>> sign() {
         List<String> payers = post(new Call("eth_accounts"), Accounts.class).result();
         String gasPrice = hex(2 * number("eth_gasPrice"));
-        List<List<Batch>> requests = new ArrayList<>();
-        for (int connection = 0; connection < CONNECTIONS; connection++) {
-            List<Call> unsigned = new ArrayList<>();
-            for (int nonce = 0; nonce * accounts < transactions; nonce++) {
-                int most = Math.min(accounts, transactions - nonce * accounts);
-                for (int account = connection; account < most; account += CONNECTIONS) {
-                    String payee = payers.get((account + 1) % accounts);
-                    unsigned.add(new Call(
-                            "eth_signTransaction",
-                            new Transfer(payers.get(account), payee, hex(1), hex(TRANSFER_GAS), hex(nonce), gasPrice)));
+        List<List<String>> payments = new ArrayList<>();
+        for (List<RequestLoad.Turn> turns : load.turns()) {
+            List<String> own = new ArrayList<>();
+            for (int from = 0; from < turns.size(); from += PaymentLoad.BATCH) {
+                List<Call> unsigned = turns.subList(from, Math.min(turns.size(), from + PaymentLoad.BATCH)).stream()
+                        .map(turn -> new Call(
+                                "eth_signTransaction",
+                                new Transfer(
+                                        payers.get(turn.account()),
+                                        payers.get((turn.account() + 1) % payers.size()),
+                                        hex(1),
+                                        hex(TRANSFER_GAS),
+                                        hex(turn.nonce()),
+                                        gasPrice)))
+                        .toList();
+                for (Reply reply : post(new Batch(unsigned), Replies.class).replies()) {
+                    own.add(Json.write(
+                            new Call("eth_sendRawTransaction", reply.require("anvil did not sign a payment"))));
                 }
             }
-            List<Batch> own = new ArrayList<>();
-            for (int from = 0; from < unsigned.size(); from += PaymentLoad.BATCH) {
-                Batch batch = new Batch(unsigned.subList(from, Math.min(unsigned.size(), from + PaymentLoad.BATCH)));
-                own.add(new Batch(post(batch, Replies.class).replies().stream()
-                        .map(reply -> new Call("eth_sendRawTransaction", reply.require("anvil did not sign a payment")))
-                        .toList()));
-            }
-            requests.add(own);
+            payments.add(own);
         }
-        return requests;
-    }
-
-    private void send(List<Batch> requests) {
-        for (Batch request : requests) {
-            post(request, Replies.class).replies().forEach(reply -> reply.require("anvil refused a payment"));
-        }
+        return payments;
     }
 
     private void awaitMined() {
         long end = System.nanoTime() + MINED_MAX.toNanos();
         long counted = 0;
         long next = 1;
-        while (counted < transactions) {
+        while (counted < load.transactions()) {
             if (number("eth_blockNumber") < next) {
                 if (System.nanoTime() > end) {
-                    throw new StartFailed("anvil included " + counted + " of " + transactions + " payments");
+                    throw new StartFailed("anvil included " + counted + " of " + load.transactions() + " payments");
                 }
                 stopper.pause(POLL_MILLIS);
                 continue;

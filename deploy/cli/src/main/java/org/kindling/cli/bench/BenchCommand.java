@@ -3,6 +3,7 @@ package org.kindling.cli.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.kindling.bench.cpu.LabBench;
 import org.kindling.bench.cpu.SignatureBench;
 import org.kindling.bench.ledger.SyncBench;
@@ -25,6 +26,9 @@ import picocli.CommandLine.Option;
         subcommands = {
             BenchTrackerCommand.class,
             BenchThroughputCommand.class,
+            BenchPaymentsCommand.class,
+            BenchFinalityCommand.class,
+            BenchTrafficCommand.class,
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
@@ -37,6 +41,7 @@ import picocli.CommandLine.Option;
             "  kindling bench signatures",
             "  kindling bench sync --transactions 100000 --json",
             "  kindling bench throughput",
+            "  kindling bench payments --connections 32",
             "  kindling bench propagation --peers 8",
             "  kindling bench lab --peers 1000",
             "  kindling bench tracker --json"
@@ -139,6 +144,17 @@ public final class BenchCommand {
             return result.isOk() ? ExitCode.OK.code() : ExitCode.VERIFICATION_FAILED.code();
         } catch (IOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
+        } finally {
+            Directories.delete(directory);
+        }
+    }
+
+    static <R> R inTemporaryDirectory(Function<Path, R> benchmark) {
+        Path directory = Directories.temporary("bench");
+        try {
+            return benchmark.apply(directory);
+        } catch (StartFailed e) {
+            throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted: " + e.getMessage(), e);
         } finally {
             Directories.delete(directory);
         }

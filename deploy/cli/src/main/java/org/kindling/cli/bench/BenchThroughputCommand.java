@@ -1,22 +1,16 @@
 package org.kindling.cli.bench;
 
-import java.nio.file.Path;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.bench.network.AnvilBench;
+import org.kindling.bench.network.RequestLoad;
 import org.kindling.bench.network.ThroughputBench;
 import org.kindling.cli.network.StakeOption;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Directories;
-import org.kindling.localnet.process.StartFailed;
+import org.kindling.localnet.load.PaymentLoad;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code kindling bench throughput}: payments per second that become final on all validators. */
 @Command(
@@ -71,33 +65,11 @@ final class BenchThroughputCommand implements Runnable {
             description = "Interval between blocks, from 500ms (default: ${DEFAULT-VALUE}).")
     private String slot;
 
-    @Option(
-            names = "--against",
-            paramLabel = "OTHER",
-            converter = Rival.class,
-            description = "anvil: also send as many payments to this development node of Foundry.")
-    private @Nullable String against;
-
-    @Option(
-            names = "--anvil",
-            defaultValue = "anvil",
-            paramLabel = "FILE",
-            description = "Path of anvil, if it is not on the PATH.")
-    private String anvil;
+    @Mixin
+    private AnvilOption anvil;
 
     /** What the command prints. */
     private record Compared(@JsonInline ThroughputBench.Result own, Optional<AnvilBench.Result> anvil) {}
-
-    /** The only program to compare payments with. */
-    static final class Rival implements ITypeConverter<String> {
-        @Override
-        public String convert(String text) {
-            if (!text.equals("anvil")) {
-                throw new TypeConversionException("it must be anvil");
-            }
-            return text;
-        }
-    }
 
     @Override
     public void run() {
@@ -107,17 +79,10 @@ final class BenchThroughputCommand implements Runnable {
                 BenchCommand.positive(transactions, "--transactions"),
                 rate == 0 ? 0 : BenchCommand.positive(rate, "--rate"),
                 StakeOption.slot(slot));
-        Path directory = Directories.temporary("bench");
-        try {
-            Optional<AnvilBench.Result> rival = against == null
-                    ? Optional.empty()
-                    : Optional.of(new AnvilBench(anvil, accounts, transactions, directory, printer::message).run());
-            ThroughputBench.Result result = new ThroughputBench(load, directory, printer::message).run();
-            BenchCommand.print(printer, new Compared(result, rival));
-        } catch (StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
-        } finally {
-            Directories.delete(directory);
-        }
+        RequestLoad requests = new RequestLoad(accounts, transactions, PaymentLoad.BATCH, PaymentLoad.CONNECTIONS);
+        BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {
+            Optional<AnvilBench.Result> rival = anvil.run(requests, directory, printer);
+            return new Compared(new ThroughputBench(load, directory, printer::message).run(), rival);
+        }));
     }
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {readFileSync, readdirSync} from 'node:fs';
 import {test} from 'node:test';
 import * as kindling from 'kindling-client';
+import {isSigned} from '../../main/resources/org/kindling/web/kindling/keys.js';
 
 const {Key, decode, encode, fromHex, hex, verifyProof} = kindling;
 const VECTORS = new URL('../../../../protocol/src/test/resources/vectors/wire/', import.meta.url);
@@ -80,6 +81,30 @@ test('a proof leads through a change of validators and a recovery, also without 
   const forged = decode('Proof', bytes.slice());
   forged.finality.certificate.signatures[0][0] ^= 1;
   await assert.rejects(verifyProof(encode('Proof', forged), fingerprint), {code: 'forged'});
+});
+
+test('signatures get the verdicts of the peers, with and without WebCrypto', async context => {
+  const samples = readFileSync(new URL('../ed25519/samples.txt', VECTORS), 'utf8').trimEnd().split('\n');
+  const judgeAll = async () => {
+    for (const [id, signer, message, signature, verdict] of samples.map(line => line.split(' '))) {
+      assert.equal(await isSigned(fromHex(signer), fromHex(message), fromHex(signature)), verdict === 'ACCEPTED', id);
+    }
+  };
+  assert.ok(samples.length > 50);
+  await judgeAll();
+  context.mock.method(crypto.subtle, 'importKey', () => Promise.reject(new Error('plain HTTP')));
+  await judgeAll();
+
+  const random = seeded(Number(process.env.KINDLING_SEED ?? 44));
+  const bytes = () => Uint8Array.from({length: 32}, () => random(256));
+  for (let i = 0; i < Number(process.env.KINDLING_RUNS ?? 2000) / 20; i++) {
+    const [signer, message] = [new Key(bytes()), bytes()];
+    const parts = [signer.publicKey, message, signer.sign(message)];
+    assert.ok(await isSigned(...parts), `run ${i}`);
+    const changed = parts[random(3)];
+    changed[random(changed.length)] ^= 1 << random(8);
+    assert.ok(!(await isSigned(...parts)), `run ${i}, changed`);
+  }
 });
 
 test('the header of the target is not final, and no step may be left out', async () => {

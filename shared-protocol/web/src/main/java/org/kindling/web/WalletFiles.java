@@ -18,7 +18,7 @@ public final class WalletFiles {
     private static final String WEBJARS = "/META-INF/resources/webjars/";
     private static final String OWN = PAGE + " wallet.css manifest.json icon.svg worker.js kindling/words.txt";
     private static final String PACKAGE =
-            "addresses bytes client codec errors index keys members messages outbox peers proofs schema text"
+            "addresses bytes client codec curve errors index keys members messages outbox peers proofs schema text"
                     + " validators words";
     private static final String WALLET =
             "cosign decisions deeds documents dom home main more navigation pay receive recovery sharing "

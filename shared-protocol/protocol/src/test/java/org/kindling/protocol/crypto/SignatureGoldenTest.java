@@ -15,15 +15,21 @@ class SignatureGoldenTest {
         return SignatureRule.available();
     }
 
+    @Test
+    void theSamplesForOtherImplementationsAreCurrent() {
+        assertThat(GoldenVerdicts.inFile("samples.txt")).isEqualTo(GoldenVerdicts.samples());
+    }
+
     @ParameterizedTest
     @MethodSource("providers")
     void everyProviderGivesTheGoldenVerdicts(SignatureProvider provider) {
-        assertThat(GoldenVerdicts.of(SignatureRule.using(provider))).containsExactlyElementsOf(GoldenVerdicts.inFile());
+        assertThat(GoldenVerdicts.of(SignatureRule.using(provider)))
+                .containsExactlyElementsOf(GoldenVerdicts.inFile("golden.txt"));
     }
 
     @Test
     void onlyValidSignaturesAreAccepted() {
-        assertThat(GoldenVerdicts.inFile())
+        assertThat(GoldenVerdicts.inFile("golden.txt"))
                 .allSatisfy(line -> assertThat(line.endsWith(" " + Verdict.ACCEPTED))
                         .as(line)
                         .isEqualTo(line.matches("(rfc8032-|valid-|crafted-honest ).*")));
@@ -31,7 +37,7 @@ class SignatureGoldenTest {
 
     @Test
     void everyVerdictOccursInTheGoldenFile() {
-        String golden = String.join("\n", GoldenVerdicts.inFile());
+        String golden = String.join("\n", GoldenVerdicts.inFile("golden.txt"));
 
         assertThat(Verdict.values()).allSatisfy(verdict -> assertThat(golden).contains(" " + verdict));
     }

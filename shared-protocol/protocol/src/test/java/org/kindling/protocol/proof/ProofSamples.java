@@ -85,6 +85,17 @@ public final class ProofSamples {
         return chain.proof(Electorate.of(validators(5)), 5);
     }
 
+    /** One of four validators is replaced fifty times. */
+    public static LedgerProof fiftyReplacements() {
+        ProofSamples chain = new ProofSamples(Voting.Stall.WAIT);
+        for (int first = 1; first <= 50; first++) {
+            chain.change(
+                    IntStream.range(first, first + 4).toArray(),
+                    IntStream.range(first + 1, first + 5).toArray());
+        }
+        return chain.proof(Electorate.of(validators(51, 52, 53, 54)), 51, 52, 53);
+    }
+
     public static WalletLink link() {
         ProofSamples chain = new ProofSamples(Voting.Stall.WAIT);
         Grant grant = chain.grant(MemberRole.MEMBER, ADMIN);

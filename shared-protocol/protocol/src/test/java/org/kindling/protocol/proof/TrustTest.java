@@ -121,12 +121,7 @@ class TrustTest {
 
     @Test
     void fiftyReplacementsOfValidatorsFitIntoSixtyKilobytes() throws Exception {
-        for (int first = 1; first <= 50; first++) {
-            chain.change(
-                    IntStream.range(first, first + 4).toArray(),
-                    IntStream.range(first + 1, first + 5).toArray());
-        }
-        LedgerProof proof = chain.proof(Electorate.of(ProofSamples.validators(51, 52, 53, 54)), 51, 52, 53);
+        LedgerProof proof = ProofSamples.fiftyReplacements();
 
         assertThat(verified(proof).next().validators()).contains(ProofSamples.validators(51, 52, 53, 54));
         assertThat(ProofCodec.encode(proof).length).isLessThan(60_000);

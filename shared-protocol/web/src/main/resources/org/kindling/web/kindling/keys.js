@@ -1,9 +1,7 @@
 // Ed25519 keys and signatures.
 import {fromHex, hex, random} from './bytes.js';
+import {holdsEquation, isWellFormed} from './curve.js';
 import {nacl} from './libraries.js';
-
-/** The order of the group, big-endian. */
-const ORDER = '1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed';
 
 /** A private key. */
 export class Key {
@@ -43,13 +41,12 @@ export class Key {
  * @type {(key: Uint8Array, message: Uint8Array, signature: Uint8Array) => Promise<boolean>}
  */
 export async function isSigned(key, message, signature) {
-  if (key?.length !== 32 || signature?.length !== 64) return false;
-  if (hex(Uint8Array.from(signature.subarray(32)).reverse()) >= ORDER) return false;
+  if (!isWellFormed(key, signature)) return false;
   try {
     const imported = await crypto.subtle.importKey('raw', Uint8Array.from(key), 'Ed25519', false, ['verify']);
     return await crypto.subtle.verify('Ed25519', imported, Uint8Array.from(signature), Uint8Array.from(message));
   } catch {
-    return nacl.sign.detached.verify(message, signature, key);
+    return holdsEquation(key, message, signature);
   }
 }
 

@@ -27,7 +27,8 @@ public final class StandardHeaders {
         return new Second(number, DATE.format(Instant.ofEpochSecond(number)));
     }
 
-    private static String date(long nowMillis) {
+    /** The value of {@code Date} at this Unix time. */
+    public static String date(long nowMillis) {
         long number = Math.floorDiv(nowMillis, 1_000L);
         Second known = latest;
         if (known.number() != number) {

@@ -84,6 +84,9 @@ public final class HttpFront {
     /** Created at the first request, because many trackers serve only BitTorrent clients. */
     private @Nullable SignallingRoute signalling;
 
+    /** Whether the next connection installs {@link AnswerAtAccept}, which reads neither TLS nor PROXY headers. */
+    private boolean isShortcutDue;
+
     private HttpFront(HttpContext httpContext, ConnectionLimiter openConnections, Doorway doorway) {
         Vertx vertx = httpContext.vertx();
         HttpLimits limits = httpContext.limits();
@@ -95,6 +98,7 @@ public final class HttpFront {
         this.status = new StatusRoutes(httpContext, openConnections);
         this.httpReply = new HttpReply(httpContext.metrics());
         this.swarms = new SwarmRoutes(httpContext);
+        this.isShortcutDue = httpContext.certificate().isEmpty() && !doorway.isBehindFront();
         Router routes = routes();
         HttpServerOptions options = options(limits.requests(), doorway);
         httpContext.certificate().ifPresent(certificate -> certificate.configure(options));
@@ -195,6 +199,10 @@ public final class HttpFront {
     }
 
     private void accept(HttpConnection connection) {
+        if (isShortcutDue) {
+            isShortcutDue = false;
+            AnswerAtAccept.install(connection, httpContext, swarms);
+        }
         ClientAddresses clients = httpContext.clients();
         if (!clients.isAllowedToIntroduce(connection)) {
             httpContext.metrics().refused(HttpError.UNTRUSTED_PROXY.slug());

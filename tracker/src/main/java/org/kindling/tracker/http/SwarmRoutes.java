@@ -48,14 +48,22 @@ final class SwarmRoutes {
     }
 
     void announce(HttpServerRequest request) {
-        answer(request, (query, seen) -> {
-            HttpAnnounce parsed = HttpQueries.announce(query);
-            httpContext.metrics().swarmAnnounced(Carrier.HTTP, parsed.announce().peerId(), httpContext.now());
-            httpContext.clients().announced(seen, parsed.announce().port(), httpContext.now());
-            boolean isNamingIds = parsed.model() == PeerModel.DICTIONARIES;
-            SwarmRequest ask = new SwarmRequest(parsed.announce(), seen, SwarmRequest.Reach.BOTH, isNamingIds);
-            return encode(httpContext.directory().announce(ask, httpContext.now()), parsed.model(), seen);
-        });
+        answer(request, this::announced);
+    }
+
+    /** The body of the answer to an undecoded query. */
+    byte[] announce(String query, SeenHost seen) {
+        return body(query, seen, this::announced);
+    }
+
+    private byte[] announced(String query, SeenHost seen) throws MalformedException {
+        long now = httpContext.now();
+        HttpAnnounce parsed = HttpQueries.announce(query);
+        httpContext.metrics().swarmAnnounced(Carrier.HTTP, parsed.announce().peerId(), now);
+        httpContext.clients().announced(seen, parsed.announce().port(), now);
+        boolean isNamingIds = parsed.model() == PeerModel.DICTIONARIES;
+        SwarmRequest ask = new SwarmRequest(parsed.announce(), seen, SwarmRequest.Reach.BOTH, isNamingIds);
+        return encode(httpContext.directory().announce(ask, now), parsed.model(), seen);
     }
 
     void scrape(HttpServerRequest request) {
@@ -72,21 +80,21 @@ final class SwarmRoutes {
     }
 
     private void answer(HttpServerRequest request, QueryHandler handler) {
-        SeenHost seen = httpContext.clients().seen(request);
-        byte[] body;
-        if (buckets.admits(seen, httpContext.now())) {
-            try {
-                String query = request.query();
-                body = handler.to(query == null ? "" : query, seen);
-            } catch (MalformedException malformed) {
-                String reason =
-                        Printable.of(String.valueOf(malformed.getMessage()), TrackerRefusal.REASON_CHARACTERS_MAX);
-                body = refusal(HttpError.MALFORMED.slug(), new TrackerRefusal(reason));
-            }
-        } else {
-            body = refusal(HttpError.TOO_FAST.slug(), new TrackerRefusal(HttpError.TOO_FAST.text(), MINUTE));
-        }
+        String query = request.query();
+        byte[] body = body(query == null ? "" : query, httpContext.clients().seen(request), handler);
         httpReply.send(request, HttpReplies.MEDIA_TYPE, Buffer.buffer(body));
+    }
+
+    private byte[] body(String query, SeenHost seen, QueryHandler handler) {
+        if (!buckets.admits(seen, httpContext.now())) {
+            return refusal(HttpError.TOO_FAST.slug(), new TrackerRefusal(HttpError.TOO_FAST.text(), MINUTE));
+        }
+        try {
+            return handler.to(query, seen);
+        } catch (MalformedException malformed) {
+            String reason = Printable.of(String.valueOf(malformed.getMessage()), TrackerRefusal.REASON_CHARACTERS_MAX);
+            return refusal(HttpError.MALFORMED.slug(), new TrackerRefusal(reason));
+        }
     }
 
     private byte[] encode(SwarmAnswer answer, PeerModel model, SeenHost seen) {

@@ -3,6 +3,7 @@ package org.kindling.tracker.foreign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class FileSharingIT {
 
     @BeforeEach
     void start() {
-        vertx = Vertx.vertx();
+        vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
         tracker = FutureResult.now(Tracker.start(vertx, TrackerOptions.standard()));
     }
 

@@ -157,6 +157,9 @@ public final class HttpQueries {
 
     /** Skips invalid addresses and those beyond the limit, because they are only hints. */
     private static List<SwarmPeer> alsoAt(Query values, int port) {
+        if (values.all("ipv4").isEmpty() && values.all("ipv6").isEmpty()) {
+            return List.of();
+        }
         List<SwarmPeer> peers = new ArrayList<>();
         values.all("ipv4").forEach(text -> address(text, port).ifPresent(peers::add));
         values.all("ipv6").forEach(text -> address(text, port).ifPresent(peers::add));
@@ -240,9 +243,14 @@ public final class HttpQueries {
 
         /** The only value of a name. Different ones are refused, because parsers disagree on which one counts. */
         Optional<Bytes> one(String name) throws MalformedException {
-            List<Bytes> all = all(name).stream().distinct().toList();
-            require(all.size() <= 1, "'" + name + "' has " + all.size() + " different values");
-            return all.stream().findFirst();
+            List<Bytes> all = all(name);
+            long different =
+                    all.size() <= 1 ? all.size() : all.stream().distinct().count();
+            if (different > 1) {
+                throw new MalformedException(
+                        Fault.OUT_OF_RANGE, "'" + name + "' has " + different + " different values");
+            }
+            return all.isEmpty() ? Optional.empty() : Optional.of(all.get(0));
         }
 
         Bytes present(String name) throws MalformedException {

@@ -1,8 +1,9 @@
 package org.kindling.protocol.bittorrent;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.identity.Endpoint;
@@ -65,9 +66,8 @@ public record SwarmPeer(IpAddress address, int port, Bytes id) {
 
     /** The peers with IPv4 addresses first, as in compact replies; otherwise in the same order. */
     static List<SwarmPeer> ipv4First(List<SwarmPeer> peers) {
-        return Stream.concat(
-                        peers.stream().filter(peer -> peer.address().isIpv4()),
-                        peers.stream().filter(peer -> !peer.address().isIpv4()))
-                .toList();
+        List<SwarmPeer> sorted = new ArrayList<>(peers);
+        sorted.sort(Comparator.comparing(peer -> !peer.address().isIpv4()));
+        return List.copyOf(sorted);
     }
 }

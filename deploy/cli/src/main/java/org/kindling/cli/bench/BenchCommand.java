@@ -167,6 +167,13 @@ public final class BenchCommand {
         return value;
     }
 
+    static int notNegative(int value, String option) {
+        if (value < 0) {
+            throw new CommandFailed(ExitCode.USAGE, option + " is " + value + "; it must be 0 or more");
+        }
+        return value;
+    }
+
     static void print(Printer printer, Record result) {
         if (printer.isJson()) {
             printer.json(result);

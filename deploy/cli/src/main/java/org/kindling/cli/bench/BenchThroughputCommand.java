@@ -77,7 +77,7 @@ final class BenchThroughputCommand implements Runnable {
                 BenchCommand.positive(peers, "--peers"),
                 BenchCommand.positive(accounts, "--accounts"),
                 BenchCommand.positive(transactions, "--transactions"),
-                rate == 0 ? 0 : BenchCommand.positive(rate, "--rate"),
+                BenchCommand.notNegative(rate, "--rate"),
                 StakeOption.slot(slot));
         RequestLoad requests = new RequestLoad(accounts, transactions, PaymentLoad.BATCH, PaymentLoad.CONNECTIONS);
         BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {

@@ -58,7 +58,7 @@ final class BenchTrafficCommand implements Runnable {
         }
         BenchCommand.print(
                 printer,
-                new TrafficRun(peers, rate == 0 ? 0 : BenchCommand.positive(rate, "--rate"), seed)
+                new TrafficRun(peers, BenchCommand.notNegative(rate, "--rate"), seed)
                         .run(Durations.positive("--duration", duration), printer::message));
     }
 }

@@ -277,6 +277,18 @@ final class LauncherIT {
                         .toList());
     }
 
+    @Test
+    void anOperatorCanTurnOnTheOptimisingCompiler() throws Exception {
+        Path file = Path.of(JvmOptions.class.getPackageName().replace('.', '/'), JvmOptions.NATIVE.fileName());
+        Path source = sources().resolve("deploy/localnet/src/main/resources").resolve(file);
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Map<String, String> busy = Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4");
+
+        assertThat(stop(start(busy, java, "@" + source, "-XX:+PrintFlagsFinal", "-version")))
+                .containsPattern("TieredStopAtLevel += 4 ")
+                .containsPattern("MaxInlineLevel += 6 ");
+    }
+
     @ParameterizedTest
     @CsvSource({"sync, true", "throughput, true", "propagation, true", "signatures, false", "tracker, false"})
     void benchmarksOfPeersCompileLikeAPeer(String benchmark, boolean isLikeAPeer) throws Exception {

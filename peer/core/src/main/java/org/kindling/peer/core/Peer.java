@@ -31,6 +31,7 @@ public final class Peer implements Actor {
     private final PeerView view;
     private long machineMillis;
     private long nowMillis;
+    private Instant wakeAt = Instant.MIN;
 
     /** @param now start time; no step may be earlier */
     public Peer(PeerSetup setup, RecoveredState recoveredState, Instant now) {
@@ -64,6 +65,10 @@ public final class Peer implements Actor {
         components.finality.advanceTo(nowMillis);
         components.rest.advanceTo(nowMillis);
         event.visit(new EventDispatcher(components, handlers, nowMillis));
+        if (event instanceof Event.Submitted && now.isBefore(wakeAt)) {
+            // No timer depends on a submission that is refused, or not checked yet.
+            return new Step(components.out.drain(), wakeAt);
+        }
         timers.wake(nowMillis);
         List<Action> actions = components.out.drain();
         for (Action action : actions) {
@@ -72,6 +77,7 @@ public final class Peer implements Actor {
             }
         }
         long wakeMillis = components.time.machineMillis(timers.nextDeadlineMillis(nowMillis), nowMillis);
-        return new Step(actions, Instant.ofEpochMilli(Math.max(wakeMillis, millis + 1)));
+        wakeAt = Instant.ofEpochMilli(Math.max(wakeMillis, millis + 1));
+        return new Step(actions, wakeAt);
     }
 }

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -9,8 +10,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ledger.SubmitAllAnswer;
 import org.kindling.api.ledger.SubmitAllRequest;
@@ -30,6 +29,7 @@ import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -38,7 +38,7 @@ public final class SubmissionRoutes {
 
     private static final String FORM = "{\"transaction\": \"...\"} with the canonical bytes in Base64";
     /** Allows for a slow disk. */
-    private static final long SETTLING_SECONDS = 8;
+    private static final long SETTLING_MILLIS = 8_000;
 
     /**
      * Faults of a transaction that may already be in a block: its own inclusion used the nonce, or it has expired
@@ -61,6 +61,15 @@ public final class SubmissionRoutes {
         record Refused(Problem problem) implements Answer {}
     }
 
+    private record Submission(Hash id, Future<Answer> answer) {
+        Answer answerSoFar(RoutingContext context) {
+            if (!answer.isComplete()) {
+                return new Answer.Refused(ApiError.UNDECIDED.problem(id.hex()));
+            }
+            return answer.succeeded() ? answer.result() : new Answer.Refused(ApiReply.problem(context, answer.cause()));
+        }
+    }
+
     /**
      * Responds once the transactions are on disk here and being sent (LOGGED), never before: with 202 to a single one,
      * with an array of answers to an array.
@@ -71,7 +80,8 @@ public final class SubmissionRoutes {
             submitAll(context, items);
             return;
         }
-        submit(context, body).onSuccess(answer -> {
+        submit(context, List.of(body)).onSuccess(answers -> {
+            Answer answer = answers.get(0);
             if (answer instanceof Answer.Taken taken) {
                 ApiReply.json(context, taken.status(), taken.answer());
             } else if (answer instanceof Answer.Refused refused) {
@@ -85,17 +95,14 @@ public final class SubmissionRoutes {
             throw Parameters.badBody("an array has from 1 to " + SubmitAllRequest.TRANSACTIONS_MAX + " elements: send ["
                     + FORM + ", ...]");
         }
-        List<Future<Answer>> answers = new ArrayList<>(items.size());
-        for (int i = 0; i < items.size(); i++) {
-            answers.add(submit(context, items.getValue(i)));
-        }
-        Future.join(answers)
-                .onComplete(all -> ApiReply.json(
+        List<@Nullable Object> values = new ArrayList<>(items.size());
+        items.forEach(values::add);
+        submit(context, values)
+                .onSuccess(answers -> ApiReply.json(
                         context,
                         200,
-                        new SubmitAllAnswer(answers.stream()
-                                .map(answer -> result(answer.result()))
-                                .toList())));
+                        new SubmitAllAnswer(
+                                answers.stream().map(SubmissionRoutes::result).toList())));
     }
 
     private static SubmitResult result(Answer answer) {
@@ -104,22 +111,30 @@ public final class SubmissionRoutes {
                 : new SubmitResult.Refused(ApiError.details(((Answer.Refused) answer).problem()));
     }
 
-    /** Never fails. */
-    private Future<Answer> submit(RoutingContext context, @Nullable Object item) {
-        Transaction transaction;
+    /** The answers in the same order. Never fails. */
+    private Future<List<Answer>> submit(RoutingContext context, List<@Nullable Object> items) {
+        List<Submission> all = items.stream().map(this::submitOne).toList();
+        // Future.timeout would run on a thread of its own, because a join has no context.
+        Promise<Void> ended = Promise.promise();
+        long timer = context.vertx().setTimer(SETTLING_MILLIS, late -> ended.tryComplete());
+        Future.join(all.stream().map(Submission::answer).toList()).onComplete(answered -> ended.tryComplete());
+        return ended.future().map(done -> {
+            context.vertx().cancelTimer(timer);
+            return all.stream().map(each -> each.answerSoFar(context)).toList();
+        });
+    }
+
+    private Submission submitOne(@Nullable Object item) {
         try {
-            transaction = transaction(item);
+            Transaction transaction = transaction(item);
+            return new Submission(
+                    transaction.id(),
+                    peer.submit(transaction)
+                            .compose(verdict -> unlessInABlock(transaction, verdict))
+                            .compose(verdict -> explained(transaction, verdict)));
         } catch (RequestRejected rejected) {
-            return Future.succeededFuture(new Answer.Refused(rejected.problem()));
+            return new Submission(Hash.ZERO, Future.failedFuture(rejected));
         }
-        return peer.submit(transaction)
-                .compose(verdict -> unlessInABlock(transaction, verdict))
-                .timeout(SETTLING_SECONDS, TimeUnit.SECONDS)
-                .compose(verdict -> explained(transaction, verdict))
-                .otherwise(error -> new Answer.Refused(
-                        error instanceof TimeoutException
-                                ? ApiError.UNDECIDED.problem(transaction.id().hex())
-                                : ApiReply.problem(context, error)));
     }
 
     /** Rationale: a user who is told that a payment is invalid, when it was in fact made, pays a second time. */

@@ -13,7 +13,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.Height;
 
-/** The timed components of one peer, in the order in which they run after every event. */
+/** The timed components of one peer, in the order in which they run after an event. */
 final class Timers {
     /** Wake-up interval after shutdown, when nothing is due any more. */
     private static final long ASLEEP_MILLIS = 3_600_000;

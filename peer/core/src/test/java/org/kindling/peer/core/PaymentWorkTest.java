@@ -2,6 +2,8 @@ package org.kindling.peer.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +49,27 @@ final class PaymentWorkTest {
 
         assertThat(one.peer.view().head().block()).isEqualTo(block.id());
         assertThat(one.rule.checks() - before).isEqualTo(payments.size());
+    }
+
+    /** The timers allocate memory, which counts their runs. */
+    @Test
+    void aSubmissionRunsNoTimers() {
+        Event repeated = new Event.Submitted(new Token(1), payments.get(0));
+        one.step(repeated);
+        one.serve();
+
+        assertThat(allocatedBytes(repeated)).isLessThan(allocatedBytes(new Event.TimerFired()));
+    }
+
+    private long allocatedBytes(Event event) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long least = Long.MAX_VALUE;
+        for (int run = 0; run < 20; run++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            one.step(event);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        return least;
     }
 
     @Test

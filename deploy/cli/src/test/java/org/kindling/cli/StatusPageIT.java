@@ -39,8 +39,8 @@ final class StatusPageIT {
 
     private static final Path PICTURES = Path.of("target", "ui");
     private static final Pattern BLOCK_ACCEPTED = Pattern.compile("Block (\\d+) accepted.*");
-    private static final Pattern LOST_CONNECTION =
-            Pattern.compile(".*net::ERR_(CONNECTION_(REFUSED|RESET)|INCOMPLETE_CHUNKED_ENCODING|EMPTY_RESPONSE).*");
+    private static final Pattern LOST_CONNECTION = Pattern.compile(
+            ".*net::ERR_(CONNECTION_(REFUSED|RESET)|INCOMPLETE_CHUNKED_ENCODING|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED).*");
 
     @AutoClose
     private MinerCluster cluster;

@@ -33,13 +33,11 @@ record QueryParameters(List<String> known) implements Handler<RoutingContext> {
 
     @Override
     public void handle(RoutingContext context) {
-        List<String> unknown = context.request().query() == null
-                ? List.of()
-                : context.queryParams().names().stream()
-                        .filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
-                        .limit(NAMES_MAX)
-                        .map(Problem::printable)
-                        .toList();
+        List<String> unknown = context.queryParams().names().stream()
+                .filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
+                .limit(NAMES_MAX)
+                .map(Problem::printable)
+                .toList();
         boolean isStrict = isStrict(context.request().headers().getAll(PREFER));
         HttpServerResponse response = context.response();
         response.headers().add("Vary", PREFER);
@@ -62,14 +60,13 @@ record QueryParameters(List<String> known) implements Handler<RoutingContext> {
 
     /** Only the first {@code handling} counts (§2). */
     static boolean isStrict(List<String> headers) {
-        return !headers.isEmpty()
-                && headers.stream()
-                        .flatMap(header -> Arrays.stream(
-                                QUOTED_LIST.matcher(header).replaceAll("\"\"").split(",", -1)))
-                        .filter(preference -> HANDLING.matcher(preference).matches())
-                        .findFirst()
-                        .filter(preference -> STRICT.matcher(preference).matches())
-                        .isPresent();
+        return headers.stream()
+                .flatMap(header -> Arrays.stream(
+                        QUOTED_LIST.matcher(header).replaceAll("\"\"").split(",", -1)))
+                .filter(preference -> HANDLING.matcher(preference).matches())
+                .findFirst()
+                .filter(preference -> STRICT.matcher(preference).matches())
+                .isPresent();
     }
 
     private Problem refusal(String name) {

@@ -34,7 +34,7 @@ final class AnswerAtAcceptIT {
 
     @BeforeEach
     void start() throws Exception {
-        assumeTrue(vertx.isNativeTransportEnabled());
+        assumeTrue(vertx.isNativeTransportEnabled(), "the shortcut needs epoll");
         HttpLimits limits = HttpLimits.standard().with(new HttpLimits.Connections(1, 1));
         tracker =
                 FutureResult.now(Tracker.start(vertx, TrackerOptions.standard().with(limits)));

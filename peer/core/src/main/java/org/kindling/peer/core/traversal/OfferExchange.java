@@ -139,7 +139,7 @@ final class OfferExchange {
             pending.remove(node);
             if (due.sent().step() == Offer.Step.SYNC) {
                 punch(node, due, nowMillis, out);
-            } else if (due.sent().step() == Offer.Step.CONNECT) {
+            } else {
                 punches.failed(node, Optional.empty(), Reachability.Cause.NO_ANSWER, nowMillis);
             }
         }

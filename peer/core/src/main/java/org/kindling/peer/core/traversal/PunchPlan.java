@@ -65,7 +65,7 @@ final class PunchPlan {
         }
         Map<NodeId, List<Introducer>> ways = ways();
         List<NodeId> due = new ArrayList<>(ways.keySet());
-        due.removeIf(node -> !isFree(node, nowMillis) || !punches.isDue(node, nowMillis));
+        due.removeIf(node -> !isFree(node, nowMillis) || exchange.isPending(node) || !punches.isDue(node, nowMillis));
         choices.shuffle(due);
         due.sort(Comparator.comparingInt(punches::offers));
         for (NodeId node : due.subList(0, Math.min(room, due.size()))) {
@@ -79,7 +79,6 @@ final class PunchPlan {
         return !node.equals(self)
                 && sessions.find(node).isEmpty()
                 && !sessions.unsettled().contains(node)
-                && !exchange.isPending(node)
                 && !punches.isRunning(node)
                 && !sessions.isDiscouraged(node, nowMillis)
                 && !sessions.bans().isBanned(Optional.of(node), "", nowMillis);

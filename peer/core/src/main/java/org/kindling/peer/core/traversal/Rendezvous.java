@@ -20,7 +20,7 @@ import org.kindling.protocol.identity.PeerRecord;
  * follow from their node ids and the clock.
  *
  * <p>A peer that has links takes part too. Rationale: the other end may have none, or belong to another part of a split
- * network.
+ * network. A pending offer does not delay a try, because offers through a housemate are repeated and never succeed.
  */
 final class Rendezvous {
     /** Each pair has one moment in each period. */

@@ -69,6 +69,12 @@ final class HomesStory {
         passes("members-behind-one-router", 1, 4);
     }
 
+    /** With this seed, an exchange of offers through a housemate is open at each moment of the rendezvous. */
+    @Test
+    void offersThroughAHousemateDoNotDelayTheRendezvous() {
+        passes("members-behind-one-router", 151, 5);
+    }
+
     @Test
     @Tag("processes")
     void finalitySurvivesRandomFaultsWithHalfOfThePeersAtHome() {

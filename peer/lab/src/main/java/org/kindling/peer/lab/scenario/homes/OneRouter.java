@@ -15,6 +15,9 @@ import org.kindling.protocol.identity.Endpoint;
 public final class OneRouter extends HomeScenario {
     private static final int HOUSEMATES = 3;
     private static final Duration LINKED_MAX = Duration.ofSeconds(30);
+    /** Two moments of the rendezvous: the first may pass while an offer waits for its answer. */
+    private static final Duration DISTANT_MAX = Duration.ofSeconds(35);
+
     private static final Duration TOGETHER = Duration.ofMinutes(1);
 
     public OneRouter() {
@@ -67,12 +70,13 @@ public final class OneRouter extends HomeScenario {
         LabPeer distant = simulation.peers().get(HOUSEMATES);
         simulation.shutDown(distant);
         simulation.start(distant);
-        expectWithin(
+        double seconds = expectWithin(
                 run,
-                MEETING_MAX,
+                DISTANT_MAX,
                 "linking a distant member to each housemate",
                 () -> housemates.stream()
                         .allMatch(housemate -> Partitions.count(simulation, List.of(distant, housemate)) == 1));
+        run.measure("distantSeconds", seconds);
     }
 
     private static boolean areLinked(ScenarioRun run, List<LabPeer> housemates) {

@@ -147,7 +147,7 @@
               <excludedGroups>alone | ${kindling.without}</excludedGroups>
             </configuration>
           </execution>
-          <!-- Tests that need all cores run after the others, one at a time. -->
+          <!-- Tests that need all cores or a steady network run after the others, one at a time. -->
           <execution>
             <id>alone</id>
             <goals>

@@ -19,6 +19,7 @@ import org.kindling.tracker.Patience;
 
 /** The status page in a private network. */
 @Tag("ui")
+@Tag("alone")
 final class ClubPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page of {@code kindling show} in a browser, with three live networks. */
 @Tag("ui")
+@Tag("alone")
 final class ShowPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
 

@@ -28,6 +28,7 @@ import org.kindling.tracker.Patience;
 
 /** The status page of a peer in a browser. */
 @Tag("ui")
+@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StatusPageIT {
     /**

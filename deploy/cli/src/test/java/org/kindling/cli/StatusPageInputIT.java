@@ -29,6 +29,7 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** The status page of a peer with hostile texts, without answers, and for screen readers. */
 @Tag("ui")
+@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StatusPageInputIT {
     private static final String SCRIPT = "<script>document.title='executed'</script>";

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The status page of a tracker in a browser. */
 @Tag("ui")
+@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TrackerPageIT {
     private static final Path PICTURES = Path.of("target", "ui");

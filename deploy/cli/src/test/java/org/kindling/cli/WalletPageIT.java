@@ -6,10 +6,12 @@ import static org.kindling.cli.ClubFixture.succeed;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import com.microsoft.playwright.options.WaitUntilState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +50,7 @@ import org.kindling.protocol.proof.WalletLink;
 
 /** The wallet page in Chromium, with peers in processes. */
 @Tag("ui")
+@Tag("alone")
 final class WalletPageIT {
     private static final String MARKUP = "<script>alert(1)</script>";
 
@@ -97,6 +101,27 @@ final class WalletPageIT {
         Files.writeString(directory.resolve("words.txt"), anna.words());
         succeed("wallet", "restore", club.path("anna.wallet"), "--words-file", club.path("words.txt"));
         assertThat(club.at("me", "wallet", "balance", club.path("anna.wallet"))).isEqualTo("70.00 EUR");
+    }
+
+    @Test
+    void aPageThatLosesAFileLoadsAgainOnceAndThenAsks() throws Exception {
+        found("club.test");
+        String link = club.invitation("Anna", "member");
+        Phone anna = phone(ColorScheme.LIGHT);
+        AtomicInteger lost = new AtomicInteger();
+        anna.page.route("**/kindling/proofs.js", route -> {
+            lost.incrementAndGet();
+            route.abort();
+        });
+
+        anna.page.navigate(link, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+
+        anna.sees("could not be loaded");
+        assertThat(lost).hasValue(2);
+        anna.inspect("not-loaded");
+        anna.page.unrouteAll();
+        anna.tap("Try again", "Join");
+        anna.sees("Write down these words");
     }
 
     @Test

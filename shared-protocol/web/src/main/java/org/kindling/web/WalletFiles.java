@@ -21,7 +21,7 @@ public final class WalletFiles {
             "addresses bytes client codec curve errors index keys members messages outbox peers proofs schema text"
                     + " validators words";
     private static final String WALLET =
-            "cosign decisions deeds documents dom home main more navigation pay receive recovery sharing "
+            "cosign decisions deeds documents dom home main more navigation pay receive recovery retry sharing "
                     + "start storage treasurer wallet";
 
     /** By path; the page loads its libraries from its own host. */

@@ -26,6 +26,7 @@ import org.kindling.peer.lab.scenario.measure.Distribution;
 public record RequestLoad(int accounts, int transactions, int batch, int connections) {
     private static final long RETRY_MILLIS = 20;
     private static final int RETRIES_MAX = 1_000;
+    private static final int SHOWN_CHARACTERS = 400;
     /** The first part of the requests, which is not timed. */
     private static final double WARM_UP = 0.25;
 
@@ -110,7 +111,8 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
                 String answer = connection.post(body);
                 for (int retries = 0; server.isRefusal().test(answer); retries++) {
                     if (retries == RETRIES_MAX || stopper.isStopped()) {
-                        throw new StartFailed(server.url() + " refused a payment: " + answer);
+                        throw new StartFailed(server.url() + " refused a payment; its answer ends with: "
+                                + answer.substring(Math.max(0, answer.length() - SHOWN_CHARACTERS)));
                     }
                     repeated.incrementAndGet();
                     stopper.pause(RETRY_MILLIS);

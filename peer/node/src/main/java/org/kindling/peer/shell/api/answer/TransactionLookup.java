@@ -1,6 +1,9 @@
 package org.kindling.peer.shell.api.answer;
 
 import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.kindling.api.chain.Assessment;
 import org.kindling.peer.boundary.Delay;
@@ -71,8 +74,23 @@ public final class TransactionLookup {
 
     /** Empty if the transaction is unknown; fails with a {@code RequestRejected} if that cannot be decided yet. */
     public Future<Optional<Status>> of(Hash id) {
-        return IndexAnswer.of(peer, index -> index.transaction(id))
-                .compose(answer -> peer.ask(view -> status(view, id, new Indexed(answer.value(), answer.reach(view)))));
+        return ofAll(List.of(id)).map(all -> Optional.ofNullable(all.get(id)));
+    }
+
+    /** As {@link #of} with one query of the index, without the unknown ones; fails if any cannot be decided yet. */
+    public Future<Map<Hash, Status>> ofAll(List<Hash> ids) {
+        return IndexAnswer.of(
+                        peer, index -> ids.stream().map(index::transaction).toList())
+                .compose(answer -> peer.ask(view -> {
+                    Height reach = answer.reach(view);
+                    Map<Hash, Status> found = new HashMap<>();
+                    for (int i = 0; i < ids.size(); i++) {
+                        Hash id = ids.get(i);
+                        status(view, id, new Indexed(answer.value().get(i), reach))
+                                .ifPresent(status -> found.put(id, status));
+                    }
+                    return found;
+                }));
     }
 
     Optional<Status> status(PeerView view, Hash id, Indexed indexed) {

@@ -113,7 +113,9 @@ public final class SubmissionRoutes {
 
     /** The answers in the same order. Never fails. */
     private Future<List<Answer>> submit(RoutingContext context, List<@Nullable Object> items) {
-        List<Submission> all = items.stream().map(this::submitOne).toList();
+        LookupTurns lookups = new LookupTurns(lookup, context.response());
+        List<Submission> all =
+                items.stream().map(item -> submitOne(item, lookups)).toList();
         // Future.timeout would run on a thread of its own, because a join has no context.
         Promise<Void> ended = Promise.promise();
         long timer = context.vertx().setTimer(SETTLING_MILLIS, late -> ended.tryComplete());
@@ -124,13 +126,13 @@ public final class SubmissionRoutes {
         });
     }
 
-    private Submission submitOne(@Nullable Object item) {
+    private Submission submitOne(@Nullable Object item, LookupTurns lookups) {
         try {
             Transaction transaction = transaction(item);
             return new Submission(
                     transaction.id(),
                     peer.submit(transaction)
-                            .compose(verdict -> unlessInABlock(transaction, verdict))
+                            .compose(verdict -> unlessInABlock(transaction, verdict, lookups))
                             .compose(verdict -> explained(transaction, verdict)));
         } catch (RequestRejected rejected) {
             return new Submission(Hash.ZERO, Future.failedFuture(rejected));
@@ -138,11 +140,11 @@ public final class SubmissionRoutes {
     }
 
     /** Rationale: a user who is told that a payment is invalid, when it was in fact made, pays a second time. */
-    private Future<Verdict> unlessInABlock(Transaction transaction, Verdict verdict) {
+    private static Future<Verdict> unlessInABlock(Transaction transaction, Verdict verdict, LookupTurns lookups) {
         if (verdict.refusal().filter(AFTER_INCLUSION::contains).isEmpty()) {
             return Future.succeededFuture(verdict);
         }
-        return lookup.of(transaction.id())
+        return lookups.of(transaction.id())
                 .map(found -> found.filter(where -> !(where instanceof TransactionLookup.Status.Dropped))
                         .<Verdict>map(where -> Verdict.ALREADY_KNOWN)
                         .orElse(verdict));

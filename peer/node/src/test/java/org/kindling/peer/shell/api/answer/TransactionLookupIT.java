@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.kindling.peer.shell.api.ApiFixture.settle;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +56,30 @@ final class TransactionLookupIT {
 
             assertThat(hand(peer, lasting)).isEqualTo("known");
             assertThat(hand(peer, brief)).isEqualTo("known");
+        }
+    }
+
+    @Test
+    void eachTransactionOfALongArrayIsKnownWhenItIsSubmittedAgain() throws Exception {
+        try (ApiFixture peer = ApiFixture.mining(directory)) {
+            List<String> payments = new ArrayList<>();
+            while (payments.size() < 300) {
+                for (int i = 0; i < 60; i++) {
+                    Transaction payment = peer.payment(payments.size());
+                    hand(peer, payment);
+                    payments.add(ApiFixture.body(payment));
+                }
+                peer.until(view ->
+                        view.account(Address.of(ApiFixture.RICH.publicKey())).nonce() == payments.size());
+            }
+
+            JsonArray answers =
+                    new JsonArray(peer.post("/v1/txs", payments.toString()).text());
+
+            assertThat(answers)
+                    .hasSameSizeAs(payments)
+                    .extracting(answer -> ((JsonObject) answer).getString("level"))
+                    .containsOnly("known");
         }
     }
 

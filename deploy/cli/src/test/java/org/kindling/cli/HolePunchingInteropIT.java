@@ -43,6 +43,16 @@ final class HolePunchingInteropIT {
         void awaitLinks(int count) throws Exception {
             Patience.until(data + " has " + count + " links", () -> links().size() >= count);
         }
+
+        /** The record of a neighbour is checked after the link has opened, and only then remembered. */
+        void awaitRemembered(int count) throws Exception {
+            Patience.until(
+                    data + " remembers " + count + " neighbours",
+                    () -> machine.api(data, "/v1/peers/known")
+                                    .findValues("lastLinked")
+                                    .size()
+                            >= count);
+        }
     }
 
     @Test
@@ -72,16 +82,25 @@ final class HolePunchingInteropIT {
             assertThat(remote.links()).allMatch(origin -> origin.startsWith("punched"));
             assertThat(housemate.links()).contains("local-network");
 
+            for (Member member : List.of(founder, housemate, remote)) {
+                member.awaitRemembered(2);
+            }
             tracker.kill();
             for (Kindling peer : peers) {
                 peer.interrupt();
             }
-            founder.start(founding);
-            housemate.start();
-            remote.start().ready();
+            peers.addAll(List.of(founder.start(founding), housemate.start(), remote.start()));
+            peers.get(peers.size() - 1).ready();
 
-            remote.awaitLinks(2);
-            housemate.awaitLinks(2);
+            try {
+                remote.awaitLinks(2);
+                housemate.awaitLinks(2);
+            } catch (AssertionError unlinked) {
+                for (Kindling peer : peers) {
+                    unlinked.addSuppressed(new AssertionError(peer.story()));
+                }
+                throw unlinked;
+            }
             assertThat(remote.links()).contains("punched-by-clock");
         }
     }

@@ -68,9 +68,17 @@ final class Rendezvous {
 
     void wake(boolean isIsolated, long nowMillis, Outbox out) {
         firstMillis = Math.min(firstMillis, nowMillis);
+        if (nowMillis / PERIOD_MILLIS == period + 1) {
+            // A timer is always a little late, so a pair whose moment ends the period would never meet.
+            punchDue(isIsolated, nowMillis, out);
+        }
         if (nowMillis / PERIOD_MILLIS != period) {
             planPeriod(nowMillis);
         }
+        punchDue(isIsolated, nowMillis, out);
+    }
+
+    private void punchDue(boolean isIsolated, long nowMillis, Outbox out) {
         while (!moments.isEmpty() && moments.element().millis() <= nowMillis) {
             NodeId node = moments.remove().node();
             book.find(node)

@@ -133,6 +133,23 @@ class TraversalTest {
     }
 
     @Test
+    void aMomentOfTheRendezvousIsKeptWhenTheTimerFiresInTheNextPeriod() {
+        LinkId link = home.linked(1);
+        home.step(new Event.Disconnected(link, "gone"));
+        // Until the call no longer shows that this peer can be dialled.
+        home.pass(3_600_000);
+        home.pass(Rendezvous.PERIOD_MILLIS - home.now % Rendezvous.PERIOD_MILLIS);
+        home.actions.clear();
+
+        for (int period = 0; period < 10; period++) {
+            home.pass(Rendezvous.PERIOD_MILLIS);
+        }
+
+        assertThat(actions(Action.OpenHole.class)).isNotEmpty();
+        assertThat(actions(Action.Dial.class)).extracting(Action.Dial::mode).contains(Action.Dial.Mode.PUNCH);
+    }
+
+    @Test
     void aBannedPeerGetsNoAnswer() {
         register();
         home.step(new Event.Instructed(new Instruction.Ban(THEIRS.host(), "a test", 60_000)));

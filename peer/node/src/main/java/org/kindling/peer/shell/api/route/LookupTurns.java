@@ -14,7 +14,7 @@ import org.kindling.protocol.crypto.Hash;
  * Looks up the transactions of one request, with one query of the index at a time. Used on the context of the request.
  *
  * <p>Rationale: an array may be longer than the queue of the index, and must leave room in it for other requests. A
- * query takes several ids, because neighbours are mostly in one block, which is then read once.
+ * query takes several ids, because adjacent ones are mostly in one block, which is then read once.
  */
 final class LookupTurns {
     private static final int IDS_PER_QUERY = 64;

@@ -29,6 +29,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.message.MessageCases;
 
@@ -155,6 +157,18 @@ final class ArchitectureTest {
                         .containsAll(optional);
             }
         }
+    }
+
+    /** Rationale: a fork knows only the entries of the state that have a kind. The other classes decode addresses. */
+    @Test
+    void entriesOfTheStateGetTheirAddressesFromTheirKind() {
+        check(noClasses()
+                .that()
+                .resideInAPackage(CORE)
+                .and()
+                .haveNameNotMatching(".*\\.(EntryKind|Genesis|TrieLeaf|ValidatorHistory)(\\$.*)?")
+                .should()
+                .callConstructor(Address.class, Bytes.class));
     }
 
     @Test

@@ -3,6 +3,8 @@ package org.kindling.cli.network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.kindling.cli.option.DirectoryOption;
@@ -16,20 +18,19 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.InheritanceFile;
 import org.kindling.files.FileFailure;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.shell.transfer.ForkSource;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
-import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.RuleSet;
-import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.Grant;
-import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,6 +48,9 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExample:%n",
         footer = "  kindling network fork club-2 --out club-2 --data me")
 final class NetworkForkCommand implements Runnable {
+    /** A block that is further ahead was not made with the same time as this machine has. */
+    private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
+
     @Mixin
     private Printer printer;
 
@@ -59,7 +63,11 @@ final class NetworkForkCommand implements Runnable {
     @Mixin
     private DirectoryOption directory;
 
-    /** @param from the network whose block at this height gives the state */
+    /**
+     * @param from the network whose block at this height gives the state
+     * @param unfinal transactions in later blocks, which stay behind
+     * @param unexplained entries of the state that stay behind because their key is unknown
+     */
     private record Result(
             NetworkId id,
             String name,
@@ -69,13 +77,20 @@ final class NetworkForkCommand implements Runnable {
             Hash block,
             long accounts,
             long units,
-            long members) {}
+            long members,
+            Instant blockTime,
+            List<LeftBehind> leftBehind,
+            long unfinal,
+            long unexplained) {}
+
+    private record LeftBehind(Fork.Loss what, String address, String name) {}
 
     @Override
     public void run() {
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
         ForkSource source = read();
-        NetworkSpec old = source.spec();
+        Fork taken = source.fork();
+        NetworkSpec old = taken.old();
         KeyPair founder = KeyPair.generate(new SecureRandom());
         int admins = old.membership().admins().size();
         NetworkKeys keys = new NetworkKeys(
@@ -85,11 +100,10 @@ final class NetworkForkCommand implements Runnable {
                 Stream.concat(Stream.of(founder), StakeNetwork.freshKeys(admins).stream())
                         .limit(admins)
                         .toList());
-        Inheritance inheritance = Inheritance.of(old.id(), source.block(), source.parts());
-        Amount units = source.parts().stream().map(Inheritance.Part::units).reduce(Amount.ZERO, Amount::plus);
-        NetworkSpec fork = spec(source, keys, inheritance, units);
+        Inheritance inheritance = taken.inheritance();
+        NetworkSpec fork = spec(taken, keys);
         NewFile.writeAll(out, NetworkFiles.SPEC_FILE, written -> {
-            InheritanceFile.write(written, inheritance.transactions(fork, source.parts()));
+            InheritanceFile.write(written, taken.transactions(fork));
             keys.write(fork, List.of(), written);
         });
         print(
@@ -101,13 +115,27 @@ final class NetworkForkCommand implements Runnable {
                         inheritance.network(),
                         inheritance.height(),
                         inheritance.block(),
-                        source.parts().stream()
+                        taken.parts().stream()
                                 .mapToLong(part -> part.balances().size())
                                 .sum(),
-                        units.units(),
-                        source.parts().stream()
+                        taken.units().units(),
+                        taken.parts().stream()
                                 .mapToLong(part -> part.members().size())
-                                .sum()));
+                                .sum(),
+                        Instant.ofEpochMilli(taken.block().timeMillis()),
+                        leftBehind(source),
+                        taken.unfinal(),
+                        taken.unexplained()));
+    }
+
+    private static List<LeftBehind> leftBehind(ForkSource source) {
+        String prefix = source.fork().old().addressPrefix();
+        List<LeftBehind> all = new ArrayList<>();
+        source.fork()
+                .leftBehind()
+                .forEach((loss, keys) -> keys.forEach(key -> all.add(new LeftBehind(
+                        loss, Address.of(key).text(prefix), source.names().shown(key)))));
+        return all;
     }
 
     private ForkSource read() {
@@ -118,56 +146,59 @@ final class NetworkForkCommand implements Runnable {
         }
     }
 
-    private NetworkSpec spec(ForkSource source, NetworkKeys keys, Inheritance inheritance, Amount units) {
-        NetworkSpec old = source.spec();
+    private NetworkSpec spec(Fork taken, NetworkKeys keys) {
+        NetworkSpec old = taken.old();
         byte[] secret = new byte[old.membership().secret().size()];
         new SecureRandom().nextBytes(secret);
         try {
-            return new NetworkSpec(
-                            name,
-                            System.currentTimeMillis(),
-                            old.addressPrefix(),
-                            old.rulesId(),
-                            old.rules(),
-                            old.blockReward(),
-                            old.feePerKibMin(),
-                            List.of(),
-                            voting(old.voting(), keys),
-                            new MembershipRules(
-                                    old.membership().access(),
-                                    Bytes.wrap(secret),
-                                    old.membership().adminsNeeded(),
-                                    sorted(keys.admins())))
-                    .with(old.unit())
-                    .with(new RuleSet(
-                            RuleSet.LATEST_VERSION,
-                            source.rules().idleMillis(),
-                            source.rules().quotaBytes()))
-                    .with(inheritance, units);
+            return taken.spec(
+                    name,
+                    Bytes.wrap(secret),
+                    publicKeys(keys.validators()),
+                    publicKeys(keys.operators()),
+                    publicKeys(keys.admins()));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CommandFailed(ExitCode.USAGE, "nothing was written: " + e.getMessage(), e);
         }
     }
 
-    private static Voting voting(Voting old, NetworkKeys keys) {
-        return old.isOn()
-                ? new Voting(
-                        old.slotMillis(),
-                        old.checkpointSlots(),
-                        old.stall(),
-                        old.staking(),
-                        List.of(new Voting.Founder(
-                                keys.validators().get(0).publicKey(),
-                                old.founders().get(0).stake())),
-                        new Voting.Operators(old.operators().needed(), sorted(keys.operators())))
-                : old;
+    private static List<PublicKey> publicKeys(List<KeyPair> keys) {
+        return keys.stream().map(KeyPair::publicKey).toList();
     }
 
-    private static List<PublicKey> sorted(List<KeyPair> keys) {
-        return keys.stream().map(KeyPair::publicKey).sorted().toList();
+    private static String words(LeftBehind left) {
+        String owner = left.name().isEmpty() ? left.address() : left.name();
+        return switch (left.what()) {
+            case ADMIN_ROLE -> "the role of " + owner + " as an administrator";
+            case VALIDATOR_ROLE -> "the role of " + owner + " as a validator";
+            case REMOVAL -> "the removal of " + owner + ", which is no member, but can use a new invitation";
+            case KEY_RECOVERY ->
+                "the unfinished recovery of the keys of " + owner + "; 'kindling member recover' starts it again";
+            case STAKE -> "the stakes of " + owner + ", which return to its balance";
+            case GUILT -> "the proof that " + owner + " has voted twice";
+        };
+    }
+
+    private void printLeftBehind(NetworkSpec fork, Result result) {
+        String indent = "          ";
+        printer.line("leaves    the history, waiting transactions"
+                + (fork.membership().isOn() ? ", invitations and wallet links" : ""));
+        if (result.unfinal() > 0) {
+            printer.line(indent + Count.of(result.unfinal(), "transaction") + " in blocks that are not final");
+        }
+        result.leftBehind().forEach(left -> printer.line(indent + words(left)));
+        if (result.unexplained() > 0) {
+            printer.line(indent + Count.of(result.unexplained(), "unknown value")
+                    + " of the ledger; this is a bug, so compare the members and keys before you use the fork");
+        }
     }
 
     private void print(NetworkSpec fork, Result result) {
+        if (result.blockTime().toEpochMilli() > fork.genesisTimeMillis() + CLOCK_TOLERANCE_MILLIS) {
+            printer.message("the old ledger ends in the future, at " + result.blockTime()
+                    + ". The fork goes by the clock of this machine, " + Instant.ofEpochMilli(fork.genesisTimeMillis())
+                    + "; if that is wrong, correct it and fork again");
+        }
         if (printer.isJson()) {
             printer.json(result);
             return;
@@ -175,8 +206,12 @@ final class NetworkForkCommand implements Runnable {
         printer.line("network   " + name + "  " + result.id().hex());
         printer.line(
                 "from      block " + result.height() + " of " + result.from().hex());
-        printer.line("inherits  " + Count.of(result.units(), "unit") + " in " + Count.of(result.accounts(), "account")
+        printer.line("inherits  "
+                + (fork.unit().equals(Unit.PLAIN)
+                        ? Count.of(result.units(), "unit")
+                        : fork.unit().text(result.units())) + " in " + Count.of(result.accounts(), "account")
                 + (fork.membership().isOn() ? ", and " + Count.of(result.members(), "member") : ""));
+        printLeftBehind(fork, result);
         printer.line("keys      " + out + "; wallets of the old network work in this one, too");
         printer.line("");
         printer.line("next: kindling peer --network " + ShellWord.of(out) + " --data NEW-DIR"

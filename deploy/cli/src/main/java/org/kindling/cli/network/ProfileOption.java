@@ -176,13 +176,17 @@ final class ProfileOption {
 
     /** Admits the peers of the founders, which find it beside the network spec. */
     static Capsule foundersInvitation(NetworkSpec network, KeyPair founder, List<String> trackers) {
+        // A fork inherits the members that are called "founder".
+        String name = network.inheritance().isEmpty()
+                ? "founder"
+                : "founder-" + network.id().hex().substring(0, 4);
         return new GenesisInvitation(
                         FOUNDING_PEERS,
                         Height.of(
                                 network.firstRules().rests()
                                         ? foundingEnd(network).toEpochMilli()
                                         : FOUNDING_BLOCKS),
-                        "founder")
+                        name)
                 .of(network, founder, trackers)
                 .cutToFit();
     }

@@ -1,6 +1,8 @@
 package org.kindling.peer.core.chain;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,121 +12,273 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.state.EntryKind;
+import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.core.chain.state.KeyTransactions;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.chain.trie.StateTrie;
+import org.kindling.peer.core.chain.trie.StoredBytes;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.membership.MemberRole;
 
-/** Follows the blocks of a network from genesis, and then tells what a fork of it inherits. */
+/**
+ * Follows the blocks of a network from genesis, and then derives a {@link Fork} from its state.
+ *
+ * <p>The state has only hashes of keys, so the blocks must name them. Each entry of the state is then traced to its
+ * {@link EntryKind} and key; one that is left over counts as {@link Fork#unexplained}.
+ */
 public final class ForkState {
     private final NetworkSpec spec;
     private final StateReplay replay;
+    private final GivenNames names = new GivenNames();
+    private final Set<Address> senders = new TreeSet<>();
 
-    /** The state has only hashes of these keys, so the blocks must name them. */
-    private final Map<PublicKey, String> names = new TreeMap<>();
+    /** Keys about which the state may have entries, besides those with a name. */
+    private final Set<PublicKey> subjects = new TreeSet<>();
 
-    private final Set<PublicKey> withOtherKeys = new TreeSet<>();
     private final Map<Address, Stake> stakes = new TreeMap<>();
 
-    private record Stake(Address owner, PublicKey validator) {}
+    /** Accounts that have set their keys in a block that is not final, which objects to a recovery. */
+    private final Set<PublicKey> objectors = new TreeSet<>();
+
+    private BlockHeader last;
+    private long unfinal;
+
+    private record Stake(EntryKind kind, PublicKey owner, PublicKey validator) {}
 
     public ForkState(NetworkSpec spec) {
         this.spec = spec;
         this.replay = StateReplay.atGenesis(spec);
-        spec.membership().admins().forEach(admin -> names.put(admin, ""));
+        this.last = Genesis.of(spec).block().header();
+        subjects.addAll(spec.membership().admins());
         for (Voting.Founder founder : spec.voting().founders()) {
             PublicKey key = founder.validator();
-            names.put(key, "");
-            stakes.put(Bond.founding(key), new Stake(Address.of(key), key));
+            subjects.add(key);
+            stakes.put(Bond.founding(key), new Stake(EntryKind.STAKED, key, key));
         }
     }
 
-    /** @return false if the block does not follow the earlier ones */
+    /** Adds a final block; returns false, without any change, if it does not follow the earlier ones. */
     public boolean add(Block block) {
+        if (!replay.apply(block)) {
+            return false;
+        }
+        last = block.header();
         block.transactions().forEach(transaction -> note(transaction, block.height()));
-        return replay.apply(block);
+        block.votes().guilt().forEach(proof -> subjects.add(proof.validator()));
+        return true;
+    }
+
+    /** Notes a block above the final ones, which stays behind. */
+    public void addUnfinal(Block block) {
+        unfinal += block.transactions().size();
+        block.transactions().stream()
+                .filter(transaction -> transaction.body().payload() instanceof PayloadV2.SetKeys)
+                .forEach(transaction -> objectors.add(transaction.body().sender()));
     }
 
     private void note(Transaction transaction, Height height) {
         Payload payload = transaction.body().payload();
+        PublicKey key = transaction.body().sender();
         Address sender = transaction.sender();
+        senders.add(sender);
+        names.add(transaction);
+        if (!(payload instanceof Payload.Transfer)) {
+            subjects.add(key);
+        }
         if (payload instanceof Payload.Join join) {
-            names.put(
-                    transaction.body().sender(),
-                    join.credential().grant().content().name());
+            subjects.add(join.credential().grant().content().invitation());
         } else if (payload instanceof Payload.ChangeMember change) {
-            names.putIfAbsent(change.change().content().member(), "");
-        } else if (payload instanceof PayloadV2.SetKeys) {
-            withOtherKeys.add(transaction.body().sender());
+            subjects.add(change.change().content().member());
         } else if (payload instanceof Payload.Stake stake) {
-            stakes.put(Bond.of(sender, stake.validator()), new Stake(sender, stake.validator()));
+            stakes.put(Bond.of(sender, stake.validator()), new Stake(EntryKind.STAKED, key, stake.validator()));
         } else if (payload instanceof Payload.Unstake stake) {
-            stakes.put(Bond.leaving(sender, stake.validator(), height), new Stake(sender, stake.validator()));
+            stakes.put(
+                    Bond.leaving(sender, stake.validator(), height),
+                    new Stake(EntryKind.LEAVING, key, stake.validator()));
         } else if (payload instanceof PayloadV2.Inherit inherit) {
-            inherit.part().members().forEach(member -> names.putIfAbsent(member.key(), member.name()));
-            inherit.part().keys().forEach(keys -> withOtherKeys.add(keys.account()));
+            inherit.part().keys().forEach(keys -> subjects.add(keys.account()));
         }
     }
 
-    /** The rules after the last block. */
-    public RuleSet rules() {
-        return ActiveRules.of(replay.state().accounts()).rules();
+    /** The names after the last final block. */
+    public GivenNames names() {
+        return names;
     }
 
-    /** Members, keys and balances after the last block; at least one part. */
-    public List<Inheritance.Part> parts() {
+    /** False for a fork that still lacks parts of its own inheritance: their units belong to a key that is public. */
+    public boolean hasInherited() {
         StateTrie state = replay.state().accounts();
-        List<Inheritance.Member> members = names.entrySet().stream()
-                .filter(known ->
-                        Members.status(state::account, known.getKey()).role().isPresent())
-                .map(known -> new Inheritance.Member(known.getKey(), known.getValue()))
-                .toList();
-        List<Inheritance.Keys> keys = withOtherKeys.stream()
-                .map(key -> new Inheritance.Keys(
-                        key,
-                        KeyTransactions.status(state::account, Address.of(key))
-                                .orElseThrow()
-                                .keys()))
-                .toList();
-        List<Inheritance.Part> parts = new ArrayList<>();
-        inPieces(members, Inheritance.Part.MEMBERS_MAX)
-                .forEach(some -> parts.add(new Inheritance.Part(List.of(), some, List.of())));
-        inPieces(keys, Inheritance.Part.KEYS_MAX)
-                .forEach(some -> parts.add(new Inheritance.Part(List.of(), List.of(), some)));
-        inPieces(balances(state), Inheritance.Part.BALANCES_MAX)
-                .forEach(some -> parts.add(new Inheritance.Part(some, List.of(), List.of())));
-        return parts.isEmpty() ? List.of(new Inheritance.Part(List.of(), List.of(), List.of())) : parts;
+        return spec.inheritance().stream()
+                .allMatch(own ->
+                        state.account(Address.of(own.executor().publicKey())).nonce() >= own.parts());
     }
 
-    /** Stakes return to their owners, as a withdrawal would return them. The weight of appointed validators ends. */
-    private List<Payment> balances(StateTrie state) {
-        Map<Address, Amount> balances = new TreeMap<>();
-        state.forEach((address, account) -> {
-            Stake stake = stakes.get(address);
-            if (stake == null) {
-                balances.merge(address, account.balance(), Amount::plus);
-            } else if (!spec.membership().isOn()) {
-                Amount due = StakeTransfer.due(state::account, stake.validator(), Bond.units(account));
-                balances.merge(stake.owner(), due, Amount::plus);
+    /**
+     * The fork of a network that {@link #hasInherited}.
+     *
+     * @param nowMillis decides which recoveries of keys are complete. Rationale: the time of the last block is long ago
+     *     in a network that rests, and in the future after a wrong clock
+     */
+    public Fork at(long nowMillis) {
+        Check.argument(hasInherited(), "the network lacks parts of its own inheritance");
+        return new Derivation(nowMillis).fork();
+    }
+
+    /** One pass over all kinds of entries. */
+    private final class Derivation {
+        private final long nowMillis;
+        private final StateTrie state = replay.state().accounts();
+        private final Set<PublicKey> known = new TreeSet<>(subjects);
+        private final Set<Address> unexplained = new TreeSet<>();
+        private final Map<Address, Amount> balances = new TreeMap<>();
+        private final List<Inheritance.Member> members = new ArrayList<>();
+        private final List<Inheritance.Keys> keys = new ArrayList<>();
+        private final Map<Fork.Loss, Set<PublicKey>> losses = new EnumMap<>(Fork.Loss.class);
+
+        Derivation(long nowMillis) {
+            this.nowMillis = nowMillis;
+            known.addAll(names.keys());
+        }
+
+        Fork fork() {
+            state.forEach((address, account) -> {
+                balances.put(address, account.balance());
+                if (account.nonce() != 0 && !senders.contains(address)) {
+                    unexplained.add(address);
+                }
+            });
+            for (EntryKind kind : EntryKind.values()) {
+                take(kind).forEach(unexplained::remove);
             }
-        });
-        return balances.entrySet().stream()
-                .filter(balance -> !balance.getValue().isZero())
-                .map(balance -> new Payment(balance.getKey(), balance.getValue()))
-                .toList();
+            Map<Fork.Loss, List<PublicKey>> leftBehind = new EnumMap<>(Fork.Loss.class);
+            losses.forEach((loss, concerned) -> leftBehind.put(loss, List.copyOf(concerned)));
+            return new Fork(
+                    spec,
+                    last,
+                    nowMillis,
+                    ActiveRules.of(state).rules(),
+                    parts(),
+                    Collections.unmodifiableMap(leftBehind),
+                    unfinal,
+                    unexplained.size());
+        }
+
+        /** Inherits the entries of one kind or leaves them behind, and returns their addresses. */
+        private Stream<Address> take(EntryKind kind) {
+            return switch (kind) {
+                case MEMBER -> {
+                    known.forEach(this::takeMember);
+                    yield known.stream().map(kind::at);
+                }
+                case KEY_CHANGES -> {
+                    known.forEach(this::takeKeys);
+                    yield accounts().map(account -> kind.at(account, 0));
+                }
+                case STAKED, LEAVING -> {
+                    List<Address> bonds = new ArrayList<>();
+                    stakes.forEach((bond, stake) -> {
+                        if (stake.kind() == kind) {
+                            takeStake(bond, stake);
+                            bonds.add(bond);
+                        }
+                    });
+                    yield bonds.stream();
+                }
+                case GUILT -> {
+                    known.forEach(key -> loseIf(StakeTransfer.isGuilty(state::account, key), Fork.Loss.GUILT, key));
+                    yield known.stream().map(Bond::guilt);
+                }
+                // Taken with the member.
+                case RENAMED -> known.stream().map(kind::at);
+                // Taken with the keys.
+                case DELAY, DUE -> accounts().map(account -> kind.at(account, 0));
+                case FIRST_KEY, SIGNERS, NEXT_SIGNERS ->
+                    accounts()
+                            .flatMap(
+                                    account -> StoredBytes.addresses(state::account, index -> kind.at(account, index)));
+                case ANY_KEY_CHANGE -> Stream.of(kind.at(0));
+                // Taken into the spec.
+                case IDLE, QUOTA -> Stream.of(kind.at());
+                // These end with the roles.
+                case ALSO_VALIDATOR, AWAITED, ADMIN_SINCE, NOTICE, INVITATION ->
+                    known.stream().map(kind::at);
+                // These begin anew.
+                case VERSION, RULE_CHANGES, BUSY, WOKEN, LOCKED, CLOCK, REGISTRY, ADMINS, RENEWALS ->
+                    Stream.of(kind.at());
+                case USAGE -> Stream.concat(Stream.of(kind.at()), known.stream().map(kind::at));
+                case SECRET -> StoredBytes.addresses(state::account, kind::at);
+            };
+        }
+
+        private Stream<Address> accounts() {
+            return known.stream().map(Address::of);
+        }
+
+        private void takeMember(PublicKey key) {
+            Members.Status status = Members.status(state::account, key);
+            if (status.role().isPresent()) {
+                members.add(new Inheritance.Member(
+                        key, names.of(key).map(GivenNames.Name::stored).orElse("")));
+            }
+            loseIf(status.is(MemberRole.ADMIN), Fork.Loss.ADMIN_ROLE, key);
+            loseIf(status.is(MemberRole.VALIDATOR), Fork.Loss.VALIDATOR_ROLE, key);
+            loseIf(status.isRemoved() && !Members.isWithdrawn(state::account, key), Fork.Loss.REMOVAL, key);
+        }
+
+        private void takeKeys(PublicKey key) {
+            long clock = objectors.contains(key) ? Math.min(nowMillis, last.timeMillis()) : nowMillis;
+            StateTrie then = ActiveRules.of(state).opened(spec, state, clock);
+            KeyTransactions.status(then::account, Address.of(key)).ifPresent(status -> {
+                keys.add(new Inheritance.Keys(key, status.keys()));
+                loseIf(status.recovery().isPresent(), Fork.Loss.KEY_RECOVERY, key);
+            });
+        }
+
+        /** A stake returns to its owner, as a withdrawal would return it. The weight of appointed validators ends. */
+        private void takeStake(Address bond, Stake stake) {
+            balances.remove(bond);
+            if (!spec.membership().isOn()) {
+                Amount due = StakeTransfer.due(state::account, stake.validator(), Bond.units(state.account(bond)));
+                balances.merge(Address.of(stake.owner()), due, Amount::plus);
+                loseIf(!due.isZero(), Fork.Loss.STAKE, stake.owner());
+            }
+        }
+
+        private void loseIf(boolean isLost, Fork.Loss loss, PublicKey key) {
+            if (isLost) {
+                losses.computeIfAbsent(loss, first -> new TreeSet<>()).add(key);
+            }
+        }
+
+        private List<Inheritance.Part> parts() {
+            List<Payment> payments = balances.entrySet().stream()
+                    .filter(balance -> !balance.getValue().isZero())
+                    .map(balance -> new Payment(balance.getKey(), balance.getValue()))
+                    .toList();
+            List<Inheritance.Part> parts = new ArrayList<>();
+            inPieces(members, Inheritance.Part.MEMBERS_MAX)
+                    .forEach(some -> parts.add(new Inheritance.Part(List.of(), some, List.of())));
+            inPieces(keys, Inheritance.Part.KEYS_MAX)
+                    .forEach(some -> parts.add(new Inheritance.Part(List.of(), List.of(), some)));
+            inPieces(payments, Inheritance.Part.BALANCES_MAX)
+                    .forEach(some -> parts.add(new Inheritance.Part(some, List.of(), List.of())));
+            return parts.isEmpty() ? List.of(new Inheritance.Part(List.of(), List.of(), List.of())) : parts;
+        }
     }
 
     private static <T> Stream<List<T>> inPieces(List<T> all, int most) {

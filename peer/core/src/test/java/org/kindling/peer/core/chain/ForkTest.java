@@ -27,8 +27,10 @@ import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NetworkGroup;
 import org.kindling.protocol.identity.NodeId;
@@ -68,6 +70,7 @@ class ForkTest {
     private static final KeyPair ANNA = BlockFixture.key("anna");
     private static final KeyPair BEN = BlockFixture.key("ben");
     private static final Address REWARDS = Address.of(VALIDATOR.publicKey());
+    private static final long DAY_MILLIS = 86_400_000;
     private static final int RECEIVERS = 2 * Inheritance.Part.BALANCES_MAX;
 
     private final NetworkSpec firstSpec =
@@ -115,7 +118,7 @@ class ForkTest {
         Block last = first.grow(VALIDATOR);
         ForkState state = new ForkState(firstSpec);
         assertThat(first.blocks()).allMatch(state::add);
-        List<Inheritance.Part> inherited = state.parts();
+        List<Inheritance.Part> inherited = state.at(last.header().timeMillis()).parts();
         Inheritance inheritance = Inheritance.of(firstSpec.id(), last.header(), inherited);
         forkSpec = spec("fork", List.of())
                 .with(
@@ -171,6 +174,153 @@ class ForkTest {
                         .keys()
                         .recoveryMillis())
                 .isEqualTo(1_000);
+    }
+
+    private static ForkState followed(NetworkSpec spec, StakeChainFixture side) {
+        ForkState state = new ForkState(spec);
+        assertThat(side.blocks()).allMatch(state::add);
+        return state;
+    }
+
+    /** The fork so long after genesis. */
+    private Fork after(long millis, ForkState state) {
+        Fork taken = state.at(firstSpec.genesisTimeMillis() + millis);
+        assertThat(taken.unexplained()).as("unexplained entries").isZero();
+        return taken;
+    }
+
+    private static List<Inheritance.Member> members(Fork taken) {
+        return taken.parts().stream().flatMap(part -> part.members().stream()).toList();
+    }
+
+    private static List<PublicKey> signers(Fork taken) {
+        return taken.parts().stream()
+                .flatMap(part -> part.keys().stream())
+                .flatMap(keys -> keys.keys().signers().keys().stream())
+                .toList();
+    }
+
+    private void include(KeyPair sender, Payload payload) {
+        long nonce =
+                first.chain().state().account(Address.of(sender.publicKey())).nonce();
+        first.order(signed(firstSpec, sender, nonce, payload));
+        assertThat(first.grow(VALIDATOR).transactions()).hasSize(1);
+    }
+
+    private void recoverAnnasAccountForBenInADay() {
+        include(ANNA, new PayloadV2.SetKeys(new AccountKeys(Signers.of(ANNA.publicKey()), DAY_MILLIS)));
+        KeyRecovery.Content content =
+                new KeyRecovery.Content(firstSpec.id(), ANNA.publicKey(), 2, Signers.of(BEN.publicKey()));
+        include(ADMIN, new PayloadV2.RecoverKeys(new KeyRecovery(content, List.of(content.sign(ADMIN)))));
+    }
+
+    @Test
+    void membersAndFoundersHaveTheirLatestNames() {
+        include(ADMIN, new PayloadV2.Rename(ANNA.publicKey(), "Lost"));
+        include(ADMIN, new PayloadV2.Rename(ADMIN.publicKey(), "Anna"));
+
+        assertThat(members(after(0, followed(firstSpec, first))))
+                .containsExactlyInAnyOrder(
+                        new Inheritance.Member(ANNA.publicKey(), "Lost"),
+                        new Inheritance.Member(ADMIN.publicKey(), "Anna"),
+                        new Inheritance.Member(VALIDATOR.publicKey(), ""));
+    }
+
+    @Test
+    void rolesAndRemovalsAreNamedAsLeftBehind() {
+        for (KeyPair key : List.of(ANNA, BlockFixture.key("invitation"))) {
+            MemberChange.Content content =
+                    new MemberChange.Content(firstSpec.id(), key.publicKey(), Optional.empty(), 0);
+            include(ADMIN, new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(ADMIN)))));
+        }
+
+        Fork taken = after(0, followed(firstSpec, first));
+
+        assertThat(members(taken)).extracting(Inheritance.Member::key).doesNotContain(ANNA.publicKey());
+        assertThat(taken.leftBehind())
+                .isEqualTo(Map.of(
+                        Fork.Loss.ADMIN_ROLE,
+                        List.of(ADMIN.publicKey()),
+                        Fork.Loss.VALIDATOR_ROLE,
+                        List.of(VALIDATOR.publicKey()),
+                        Fork.Loss.REMOVAL,
+                        List.of(ANNA.publicKey())));
+    }
+
+    @Test
+    void aRecoveryThatFellDueAfterTheLastBlockIsComplete() {
+        recoverAnnasAccountForBenInADay();
+
+        Fork taken = after(2 * DAY_MILLIS, followed(firstSpec, first));
+
+        assertThat(signers(taken)).containsExactly(BEN.publicKey());
+        assertThat(taken.leftBehind()).doesNotContainKey(Fork.Loss.KEY_RECOVERY);
+    }
+
+    @Test
+    void aRecoveryThatIsDueOnlyByTheClockOfABlockStaysBehind() {
+        recoverAnnasAccountForBenInADay();
+        first.skip(2 * DAY_MILLIS / StakeChainFixture.SLOT_MILLIS);
+        first.grow(VALIDATOR);
+
+        Fork taken = after(DAY_MILLIS / 2, followed(firstSpec, first));
+
+        assertThat(signers(taken)).containsExactly(ANNA.publicKey());
+        assertThat(taken.leftBehind()).containsEntry(Fork.Loss.KEY_RECOVERY, List.of(ANNA.publicKey()));
+    }
+
+    @Test
+    void anObjectionCountsAlthoughItIsNotFinal() {
+        recoverAnnasAccountForBenInADay();
+        ForkState state = followed(firstSpec, first);
+        include(ANNA, new PayloadV2.SetKeys(new AccountKeys(Signers.of(ANNA.publicKey()), DAY_MILLIS)));
+        state.addUnfinal(first.blocks().get(first.blocks().size() - 1));
+
+        Fork taken = after(2 * DAY_MILLIS, state);
+
+        assertThat(signers(taken)).containsExactly(ANNA.publicKey());
+        assertThat(taken.unfinal()).isOne();
+    }
+
+    @Test
+    void aForkOfAForkWaitsForItsInheritanceAndPassesItOn() {
+        assertThat(followed(forkSpec, fork).hasInherited()).isFalse();
+
+        inherit();
+
+        assertThat(after(0, followed(forkSpec, fork)).parts())
+                .isEqualTo(after(0, followed(firstSpec, first)).parts());
+    }
+
+    @Test
+    void stakesReturnToTheirOwners() {
+        NetworkSpec open = StakeChainFixture.spec(Voting.Stall.WAIT, List.of(VALIDATOR));
+        StakeChainFixture side = new StakeChainFixture(open, List.of(VALIDATOR), REWARDS, 0);
+        side.order(BlockFixture.ALICE, new Payload.Stake(VALIDATOR.publicKey(), Amount.of(5_000)));
+        side.order(BlockFixture.ALICE, new Payload.Unstake(VALIDATOR.publicKey(), Amount.of(2_000)));
+        side.grow(VALIDATOR);
+        Address alice = Address.of(BlockFixture.ALICE.publicKey());
+
+        Fork taken = after(0, followed(open, side));
+
+        assertThat(taken.parts().get(0).balances())
+                .contains(new Payment(
+                        alice, side.chain().state().account(alice).balance().plus(Amount.of(5_000))));
+        assertThat(taken.leftBehind().get(Fork.Loss.STAKE))
+                .containsExactlyInAnyOrder(BlockFixture.ALICE.publicKey(), VALIDATOR.publicKey());
+    }
+
+    @Test
+    void theSpecKeepsUnitRestAndQuota() {
+        NetworkSpec old = firstSpec.with(new Unit("EUR", 2)).with(new RuleSet(2, 3_600_000, 1 << 20));
+
+        NetworkSpec spec = after(0, new ForkState(old))
+                .spec(old.name(), Bytes.EMPTY, List.of(VALIDATOR.publicKey()), List.of(), List.of(ADMIN.publicKey()));
+
+        assertThat(spec)
+                .usingRecursiveComparison()
+                .ignoringFields("allocations", "inheritance")
+                .isEqualTo(old);
     }
 
     @Test

@@ -2,23 +2,18 @@ package org.kindling.peer.shell.transfer;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.IntConsumer;
 import org.kindling.files.Draft;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
-import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Inheritance;
-import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.RuleSet;
 
 /**
  * What a fork takes from the last final block of a peer's ledger, or from its head in a network without validators.
- *
- * @param rules those that are active after that block
  */
-public record ForkSource(NetworkSpec spec, RuleSet rules, BlockHeader block, List<Inheritance.Part> parts) {
+public record ForkSource(Fork fork, GivenNames names) {
     /**
      * @param data data directory of the peer, which may be running
      * @param beside a temporary copy of the ledger is made beside this path
@@ -42,6 +37,14 @@ public record ForkSource(NetworkSpec spec, RuleSet rules, BlockHeader block, Lis
             }
             NetworkFile.report(height, last.value(), percent);
         }
-        return new ForkSource(view.spec(), state.rules(), view.headerAt(last).orElseThrow(), state.parts());
+        if (!state.hasInherited()) {
+            throw new IOException(
+                    "'" + view.spec().name()
+                            + "' is a fork, and not all that it inherits is final yet; let its first peer run, or fork the earlier network again");
+        }
+        for (long height = last.value() + 1; height <= view.head().height().value(); height++) {
+            state.addUnfinal(ledger.block(height));
+        }
+        return new ForkSource(state.at(System.currentTimeMillis()), state.names());
     }
 }

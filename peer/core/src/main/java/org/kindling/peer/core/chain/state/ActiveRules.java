@@ -4,8 +4,6 @@ import java.util.function.Function;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
-import org.kindling.protocol.crypto.Domain;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
@@ -25,14 +23,14 @@ import org.kindling.protocol.ledger.TransactionBody;
  * @param locked height of the last block in which an unstaked amount is locked
  */
 public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, long locked) {
-    private static final Address VERSION = at(16);
-    private static final Address IDLE = at(17);
-    private static final Address SEQUENCE = at(18);
-    private static final Address BUSY = at(19);
-    private static final Address WOKEN = at(20);
-    private static final Address LOCKED = at(21);
-    private static final Address CLOCK = at(22);
-    private static final Address QUOTA = at(23);
+    private static final Address VERSION = EntryKind.VERSION.at();
+    private static final Address IDLE = EntryKind.IDLE.at();
+    private static final Address SEQUENCE = EntryKind.RULE_CHANGES.at();
+    private static final Address BUSY = EntryKind.BUSY.at();
+    private static final Address WOKEN = EntryKind.WOKEN.at();
+    private static final Address LOCKED = EntryKind.LOCKED.at();
+    private static final Address CLOCK = EntryKind.CLOCK.at();
+    private static final Address QUOTA = EntryKind.QUOTA.at();
 
     /** Without slots the clock has this step. Rationale: a miner changes the time of its block, but not the state. */
     private static final long CLOCK_STEP_MILLIS = 60_000;
@@ -131,10 +129,5 @@ public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, l
         changes.setNonce(WOKEN, woken.value());
         changes.setNonce(LOCKED, locked);
         return changes.applied();
-    }
-
-    private static Address at(int kind) {
-        return new Address(
-                Hash.tagged(Domain.RULES, new byte[] {(byte) kind}).bytes().slice(0, Address.SIZE));
     }
 }

@@ -1,8 +1,5 @@
 package org.kindling.peer.core.chain.state;
 
-import java.nio.ByteBuffer;
-import org.kindling.protocol.crypto.Domain;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -19,15 +16,12 @@ import org.kindling.protocol.ledger.Height;
  * such a payment must not change a stake.
  */
 public final class Bond {
-    private static final byte STAKED = 1;
-    private static final byte LEAVING = 2;
-    private static final byte GUILT = 3;
 
     private Bond() {}
 
     /** The address that holds the stake of this owner on this validator. */
     public static Address of(Address owner, PublicKey validator) {
-        return at(STAKED, owner.bytes().toArray(), validator, 0);
+        return EntryKind.STAKED.at(owner.bytes().toArray(), validator, 0);
     }
 
     /** The address that holds the stake of a founding validator on itself. */
@@ -37,12 +31,12 @@ public final class Bond {
 
     /** The address that holds what this owner unstaked from this validator at this height, until it is withdrawn. */
     public static Address leaving(Address owner, PublicKey validator, Height unstaked) {
-        return at(LEAVING, owner.bytes().toArray(), validator, unstaked.value());
+        return EntryKind.LEAVING.at(owner.bytes().toArray(), validator, unstaked.value());
     }
 
     /** The address that marks a slashed validator: its nonce is 1 after proof of guilt. */
     public static Address guilt(PublicKey validator) {
-        return at(GUILT, new byte[0], validator, 0);
+        return EntryKind.GUILT.at(new byte[0], validator, 0);
     }
 
     /** The staked units of this account. */
@@ -58,12 +52,5 @@ public final class Bond {
     /** This account with fewer staked units; it must have as many. */
     static Account without(Account bond, Amount less) {
         return new Account(bond.balance().minus(less), units(bond).minus(less).units());
-    }
-
-    private static Address at(byte kind, byte[] owner, PublicKey validator, long number) {
-        byte[] end =
-                ByteBuffer.allocate(1 + Long.BYTES).put(kind).putLong(number).array();
-        Hash hash = Hash.tagged(Domain.BOND, owner, validator.toArray(), end);
-        return new Address(hash.bytes().slice(0, Address.SIZE));
     }
 }

@@ -9,8 +9,6 @@ import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StoredBytes;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.crypto.Domain;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Account;
@@ -29,15 +27,9 @@ import org.kindling.protocol.membership.KeyRecovery;
  * Signatures are checked elsewhere.
  */
 public final class KeyTransactions {
-    private static final byte SEQUENCE = 16;
-    private static final byte DELAY = 17;
-    private static final byte SIGNERS = 18;
-    private static final byte DUE = 19;
-    private static final byte NEXT_SIGNERS = 20;
-    private static final byte FIRST_KEY = 21;
 
     /** Whether any account has changed its keys. Rationale: until then a payment needs no look-up of its own. */
-    private static final Address ANY = at((byte) 22, Bytes.EMPTY, 0);
+    private static final Address ANY = EntryKind.ANY_KEY_CHANGE.at(0);
 
     private final NetworkSpec spec;
     private final NetworkId network;
@@ -51,21 +43,22 @@ public final class KeyTransactions {
 
     /** The keys of an account by the clock of the state; empty if it has never changed them. */
     public static Optional<KeyStatus> status(Function<Address, Account> accounts, Address account) {
-        long sequence = accounts.apply(ANY).nonce() == 0 ? 0 : number(accounts, SEQUENCE, account);
+        long sequence = accounts.apply(ANY).nonce() == 0 ? 0 : number(accounts, EntryKind.KEY_CHANGES, account);
         if (sequence == 0) {
             return Optional.empty();
         }
-        long dueMillis = number(accounts, DUE, account);
+        long dueMillis = number(accounts, EntryKind.DUE, account);
         boolean isRecovered = dueMillis > 0 && ActiveRules.clockMillis(accounts) >= dueMillis;
         return Optional.of(new KeyStatus(
-                new PublicKey(read(accounts, FIRST_KEY, account)),
+                new PublicKey(read(accounts, EntryKind.FIRST_KEY, account)),
                 new AccountKeys(
-                        signers(accounts, isRecovered ? NEXT_SIGNERS : SIGNERS, account),
-                        number(accounts, DELAY, account)),
+                        signers(accounts, isRecovered ? EntryKind.NEXT_SIGNERS : EntryKind.SIGNERS, account),
+                        number(accounts, EntryKind.DELAY, account)),
                 sequence,
                 dueMillis == 0 || isRecovered
                         ? Optional.empty()
-                        : Optional.of(new KeyStatus.Pending(signers(accounts, NEXT_SIGNERS, account), dueMillis))));
+                        : Optional.of(
+                                new KeyStatus.Pending(signers(accounts, EntryKind.NEXT_SIGNERS, account), dueMillis))));
     }
 
     Optional<Fault> fault(Function<Address, Account> accounts, Transaction transaction) {
@@ -120,11 +113,11 @@ public final class KeyTransactions {
             set(accounts, firstKey, present);
             write(
                     accounts,
-                    NEXT_SIGNERS,
+                    EntryKind.NEXT_SIGNERS,
                     account,
                     encoded(recover.recovery().content().signers()));
             accounts.setNonce(
-                    at(DUE, account.bytes(), 0),
+                    EntryKind.DUE.at(account, 0),
                     ActiveRules.clockMillis(accounts.accounts()) + present.recoveryMillis());
         }
     }
@@ -132,21 +125,22 @@ public final class KeyTransactions {
     /** Also ends a recovery. */
     static void set(StateChanges accounts, PublicKey firstKey, AccountKeys keys) {
         Address account = Address.of(firstKey);
-        write(accounts, FIRST_KEY, account, firstKey.bytes());
+        write(accounts, EntryKind.FIRST_KEY, account, firstKey.bytes());
         accounts.setNonce(ANY, 1);
-        accounts.setNonce(at(SEQUENCE, account.bytes(), 0), number(accounts.accounts(), SEQUENCE, account) + 1);
-        accounts.setNonce(at(DELAY, account.bytes(), 0), keys.recoveryMillis());
-        accounts.setNonce(at(DUE, account.bytes(), 0), 0);
-        write(accounts, SIGNERS, account, encoded(keys.signers()));
-        write(accounts, NEXT_SIGNERS, account, Bytes.EMPTY);
+        accounts.setNonce(
+                EntryKind.KEY_CHANGES.at(account, 0), number(accounts.accounts(), EntryKind.KEY_CHANGES, account) + 1);
+        accounts.setNonce(EntryKind.DELAY.at(account, 0), keys.recoveryMillis());
+        accounts.setNonce(EntryKind.DUE.at(account, 0), 0);
+        write(accounts, EntryKind.SIGNERS, account, encoded(keys.signers()));
+        write(accounts, EntryKind.NEXT_SIGNERS, account, Bytes.EMPTY);
     }
 
-    private static Bytes read(Function<Address, Account> accounts, byte kind, Address account) {
-        return StoredBytes.read(accounts, index -> at(kind, account.bytes(), index));
+    private static Bytes read(Function<Address, Account> accounts, EntryKind kind, Address account) {
+        return StoredBytes.read(accounts, index -> kind.at(account, index));
     }
 
-    private static void write(StateChanges accounts, byte kind, Address account, Bytes value) {
-        StoredBytes.write(accounts, index -> at(kind, account.bytes(), index), value);
+    private static void write(StateChanges accounts, EntryKind kind, Address account, Bytes value) {
+        StoredBytes.write(accounts, index -> kind.at(account, index), value);
     }
 
     private static Bytes encoded(Signers signers) {
@@ -155,7 +149,7 @@ public final class KeyTransactions {
                 .reduce(Bytes.wrap(new byte[] {(byte) signers.needed()}), Bytes::concat);
     }
 
-    private static Signers signers(Function<Address, Account> accounts, byte kind, Address account) {
+    private static Signers signers(Function<Address, Account> accounts, EntryKind kind, Address account) {
         Bytes stored = read(accounts, kind, account);
         List<PublicKey> keys = new ArrayList<>();
         for (int from = 1; from < stored.size(); from += PublicKey.SIZE) {
@@ -164,12 +158,7 @@ public final class KeyTransactions {
         return new Signers(stored.at(0), keys);
     }
 
-    private static long number(Function<Address, Account> accounts, byte kind, Address account) {
-        return accounts.apply(at(kind, account.bytes(), 0)).nonce();
-    }
-
-    private static Address at(byte kind, Bytes account, int index) {
-        Hash hash = Hash.tagged(Domain.ACCOUNT_KEYS, new byte[] {kind}, account.toArray(), new byte[] {(byte) index});
-        return new Address(hash.bytes().slice(0, Address.SIZE));
+    private static long number(Function<Address, Account> accounts, EntryKind kind, Address account) {
+        return accounts.apply(kind.at(account, 0)).nonce();
     }
 }

@@ -5,7 +5,6 @@ import java.util.function.Function;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.chain.trie.StoredBytes;
-import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Account;
@@ -24,21 +23,11 @@ import org.kindling.protocol.membership.RenewedSecret;
  */
 public final class Members {
     /** Has a history line for each change of membership, so that all changes are found without reading the chain. */
-    public static final Address REGISTRY = at((byte) 16, new byte[0]);
+    public static final Address REGISTRY = EntryKind.REGISTRY.at();
 
-    private static final Address ADMINS = at((byte) 17, new byte[0]);
-    private static final byte MEMBER = 18;
-    private static final byte INVITATION = 19;
+    private static final Address ADMINS = EntryKind.ADMINS.at();
 
-    // From version 2 of the rules on.
-    private static final byte ALSO_VALIDATOR = 20;
-    private static final byte AWAITED = 21;
-    private static final byte USAGE = 22;
-    private static final byte ADMIN_SINCE = 23;
-    private static final byte NOTICE = 24;
-    private static final Address RENEWALS = at((byte) 25, new byte[0]);
-    private static final byte SECRET = 26;
-    private static final byte RENAMED = 27;
+    private static final Address RENEWALS = EntryKind.RENEWALS.at();
 
     /** The nonce of a member is this times the number of its changes, plus the code of its role. */
     private static final int ROLES = 4;
@@ -70,9 +59,9 @@ public final class Members {
     }
 
     public static Status status(Function<Address, Account> accounts, PublicKey key) {
-        long nonce = accounts.apply(at(MEMBER, key.toArray())).nonce();
+        long nonce = accounts.apply(EntryKind.MEMBER.at(key)).nonce();
         Optional<MemberRole> role = MemberRole.of(nonce % ROLES)
-                .map(stored -> stored == MemberRole.ADMIN && number(accounts, ALSO_VALIDATOR, key) > 0
+                .map(stored -> stored == MemberRole.ADMIN && number(accounts, EntryKind.ALSO_VALIDATOR, key) > 0
                         ? MemberRole.VALIDATOR_ADMIN
                         : stored);
         return new Status(role, nonce / ROLES);
@@ -80,22 +69,22 @@ public final class Members {
 
     /** Whether this validator is appointed, but does not count before its first sign of life. */
     public static boolean isAwaited(Function<Address, Account> accounts, PublicKey key) {
-        return number(accounts, AWAITED, key) > 0;
+        return number(accounts, EntryKind.AWAITED, key) > 0;
     }
 
     /** From when on other administrators can remove this one, Unix time; 0 if it has had no notice. */
     public static long noticeDueMillis(Function<Address, Account> accounts, PublicKey key) {
-        return number(accounts, NOTICE, key);
+        return number(accounts, EntryKind.NOTICE, key);
     }
 
     /** When the key last became an administrator, Unix time; 0 for a founder, and under version 1. */
     static long adminSinceMillis(Function<Address, Account> accounts, PublicKey key) {
-        return number(accounts, ADMIN_SINCE, key);
+        return number(accounts, EntryKind.ADMIN_SINCE, key);
     }
 
     /** The entry of the {@link Quota} for this key. */
     static Address usage(Function<Address, Account> accounts, PublicKey key) {
-        return at(USAGE, status(accounts, key).role().isPresent() ? key.toArray() : new byte[0]);
+        return status(accounts, key).role().isPresent() ? EntryKind.USAGE.at(key) : EntryKind.USAGE.at();
     }
 
     /** The latest secret that administrators have put into the ledger. */
@@ -114,28 +103,28 @@ public final class Members {
 
     /** Stores the first six bytes of the id, by which a wallet knows that no later transaction changed the name. */
     static void rename(StateChanges accounts, PublicKey member, Hash transaction) {
-        accounts.setNonce(at(RENAMED, member.toArray()), transaction.bytes().longAt(0) >>> Short.SIZE);
+        accounts.setNonce(EntryKind.RENAMED.at(member), transaction.bytes().longAt(0) >>> Short.SIZE);
     }
 
     private static Address secretAt(int index) {
-        return at(SECRET, new byte[] {(byte) index});
+        return EntryKind.SECRET.at(index);
     }
 
     static void setAwaited(StateChanges accounts, PublicKey key, boolean isAwaited) {
-        accounts.setNonce(at(AWAITED, key.toArray()), isAwaited ? 1 : 0);
+        accounts.setNonce(EntryKind.AWAITED.at(key), isAwaited ? 1 : 0);
     }
 
     static void giveNotice(StateChanges accounts, PublicKey key, long dueMillis) {
-        accounts.setNonce(at(NOTICE, key.toArray()), dueMillis);
+        accounts.setNonce(EntryKind.NOTICE.at(key), dueMillis);
     }
 
-    private static long number(Function<Address, Account> accounts, byte kind, PublicKey key) {
-        return accounts.apply(at(kind, key.toArray())).nonce();
+    private static long number(Function<Address, Account> accounts, EntryKind kind, PublicKey key) {
+        return accounts.apply(kind.at(key)).nonce();
     }
 
     /** How many members an invitation has admitted; {@link #isWithdrawn} tells more than its limit. */
     public static long uses(Function<Address, Account> accounts, PublicKey invitation) {
-        return accounts.apply(at(INVITATION, invitation.toArray())).nonce();
+        return accounts.apply(EntryKind.INVITATION.at(invitation)).nonce();
     }
 
     public static boolean isWithdrawn(Function<Address, Account> accounts, PublicKey invitation) {
@@ -172,13 +161,12 @@ public final class Members {
         long code = status.is(MemberRole.ADMIN)
                 ? MemberRole.ADMIN.code()
                 : status.role().map(MemberRole::code).orElse(0);
-        accounts.setNonce(at(MEMBER, key.toArray()), status.sequence() * ROLES + code);
+        accounts.setNonce(EntryKind.MEMBER.at(key), status.sequence() * ROLES + code);
         boolean isBoth = status.is(MemberRole.ADMIN) && status.is(MemberRole.VALIDATOR);
-        accounts.setNonce(at(ALSO_VALIDATOR, key.toArray()), isBoth ? 1 : 0);
+        accounts.setNonce(EntryKind.ALSO_VALIDATOR.at(key), isBoth ? 1 : 0);
         giveNotice(accounts, key, 0);
         if (wasAdmin != status.is(MemberRole.ADMIN)) {
-            accounts.setNonce(
-                    at(ADMIN_SINCE, key.toArray()), wasAdmin ? 0 : ActiveRules.clockMillis(accounts::account));
+            accounts.setNonce(EntryKind.ADMIN_SINCE.at(key), wasAdmin ? 0 : ActiveRules.clockMillis(accounts::account));
         }
         if (!status.is(MemberRole.VALIDATOR)) {
             setAwaited(accounts, key, false);
@@ -186,15 +174,10 @@ public final class Members {
     }
 
     static void use(StateChanges accounts, PublicKey invitation) {
-        accounts.setNonce(at(INVITATION, invitation.toArray()), uses(accounts::account, invitation) + 1);
+        accounts.setNonce(EntryKind.INVITATION.at(invitation), uses(accounts::account, invitation) + 1);
     }
 
     static void withdraw(StateChanges accounts, PublicKey invitation) {
-        accounts.setNonce(at(INVITATION, invitation.toArray()), WITHDRAWN);
-    }
-
-    private static Address at(byte kind, byte[] key) {
-        Hash hash = Hash.tagged(Domain.MEMBERSHIP, new byte[] {kind}, key);
-        return new Address(hash.bytes().slice(0, Address.SIZE));
+        accounts.setNonce(EntryKind.INVITATION.at(invitation), WITHDRAWN);
     }
 }

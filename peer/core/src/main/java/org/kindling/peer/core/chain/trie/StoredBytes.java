@@ -2,6 +2,8 @@ package org.kindling.peer.core.chain.trie;
 
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -22,6 +24,12 @@ public final class StoredBytes {
             }
         }
         return Bytes.wrap(value);
+    }
+
+    /** The addresses of all entries of a value. */
+    public static Stream<Address> addresses(Function<Address, Account> accounts, IntFunction<Address> at) {
+        int bytes = Math.toIntExact(accounts.apply(at.apply(0)).nonce());
+        return IntStream.rangeClosed(0, (bytes + WORD_BYTES - 1) / WORD_BYTES).mapToObj(at);
     }
 
     /** Replaces the value; an empty one leaves no entry. */

@@ -11,6 +11,7 @@ import org.kindling.api.member.MemberAnswer.Origin;
 import org.kindling.api.member.MemberAnswer.Provenance;
 import org.kindling.api.member.MembersAnswer;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.shell.api.answer.MemberAnswers;
 import org.kindling.peer.shell.disk.ChainPosition;
@@ -26,7 +27,6 @@ import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberChange;
-import org.kindling.protocol.membership.MemberName;
 
 /**
  * Where the members and the used invitations come from. The index names the transactions that have changed membership,
@@ -39,6 +39,7 @@ final class MemberHistory {
     private final Map<PublicKey, Provenance> origins = new LinkedHashMap<>();
 
     private final Map<PublicKey, Grant> invitations = new LinkedHashMap<>();
+    private final GivenNames names = new GivenNames();
 
     MemberHistory(NetworkSpec spec, Index index) {
         if (spec.membership().isOn()) {
@@ -65,6 +66,7 @@ final class MemberHistory {
 
     private void add(HistoryLine line) {
         Transaction transaction = line.transaction().orElseThrow();
+        names.add(transaction);
         if (transaction.body().payload() instanceof Payload.Join join) {
             Grant grant = join.credential().grant();
             invitations.put(grant.content().invitation(), grant);
@@ -74,24 +76,21 @@ final class MemberHistory {
                     member,
                     new Provenance(
                             earlier == null ? Optional.of(Origin.INVITATION) : earlier.origin(),
-                            Optional.of(MemberName.shown(grant.content().name())),
+                            Optional.empty(),
                             Optional.of(grant.content().invitation()),
                             Optional.of(line.time()),
-                            Optional.of(transaction.id())));
+                            Optional.empty()));
         } else if (transaction.body().payload() instanceof PayloadV2.Inherit inherit) {
             for (Inheritance.Member member : inherit.part().members()) {
                 origins.putIfAbsent(
                         member.key(),
                         new Provenance(
                                 Optional.of(Origin.FORK),
-                                Optional.of(MemberName.shown(member.name())),
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.of(line.time()),
-                                Optional.of(transaction.id())));
+                                Optional.empty()));
             }
-        } else if (transaction.body().payload() instanceof PayloadV2.Rename rename) {
-            origins.computeIfPresent(
-                    rename.member(), (key, known) -> known.named(MemberName.shown(rename.name()), transaction.id()));
         } else if (transaction.body().payload() instanceof Payload.ChangeMember change) {
             MemberChange.Content content = change.change().content();
             Provenance known = origins.computeIfAbsent(content.member(), withdrawn -> Provenance.NONE);
@@ -117,8 +116,14 @@ final class MemberHistory {
 
     List<MemberAnswer> members(PeerView view) {
         return origins.entrySet().stream()
-                .map(origin -> MemberAnswers.member(view, origin.getKey(), origin.getValue()))
+                .map(origin -> MemberAnswers.member(view, origin.getKey(), named(origin.getKey(), origin.getValue())))
                 .toList();
+    }
+
+    private Provenance named(PublicKey member, Provenance origin) {
+        return names.of(member)
+                .map(name -> origin.named(names.shown(member), name.transaction()))
+                .orElse(origin);
     }
 
     List<MembersAnswer.Invitation> invitations() {

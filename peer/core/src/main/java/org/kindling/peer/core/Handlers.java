@@ -121,7 +121,7 @@ final class Handlers {
                 new HandshakeHandler(setup, links, admission, sessions, discovery, peer.ownRecord, chain, records, out);
 
         ownVotes = ownVotes(peer, recovered, nowMillis);
-        certificates = new CertificateHandler(spec, chain, finality, sessions, operations, out);
+        certificates = new CertificateHandler(spec, chain, finality, sessions, sync, operations, out);
         votes = new VoteHandler(chain, finality, gossip, ownVotes, certificates, operations, out);
 
         maintenance = new ChainMaintenance(chain, peer.settlement, peer.storage, operations, out);

@@ -69,6 +69,7 @@ final class Timers {
                 Timer.withoutDeadline(handlers.carriers::wake),
                 Timer.of(now -> peer.rules.wake(now, isWritable.getAsBoolean()), peer.rules::nextDeadline),
                 Timer.withoutDeadline(this::followFinality),
+                Timer.of(handlers.certificates::wake, handlers.certificates::nextDeadlineMillis),
                 Timer.withoutDeadline(now -> peer.exits.wake()),
                 Timer.withoutDeadline(handlers.maintenance::tidy),
                 Timer.of(this::expireCompactBlocks, peer.compactBlocks::nextDeadlineMillis),

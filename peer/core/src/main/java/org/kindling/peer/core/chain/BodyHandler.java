@@ -467,7 +467,7 @@ final class BodyHandler {
             Block block = pending.find(outcome.block()).orElseThrow();
             pending.remove(block.id());
             node.moveTo(Status.APPLIED);
-            tree.applied(node);
+            tree.endSeek(node);
             bodies.add(block);
             changes.add(new ChainChange.Applied(block));
             states.keep(node, outcome.state(), BodyHandler.this.applied.tip());

@@ -16,7 +16,9 @@ import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.body.Unverified;
+import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.LedgerState;
+import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.chain.tree.BlockNode;
 import org.kindling.peer.core.chain.tree.BlockTree;
@@ -37,6 +39,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
@@ -433,6 +436,11 @@ public final class Chain {
         tree.find(id).ifPresent(tree::seek);
     }
 
+    /** Takes {@link #seek} back. */
+    public void endSeek(Hash id) {
+        tree.find(id).ifPresent(tree::endSeek);
+    }
+
     /** Whether a branch of headers is heavier than the best chain. */
     public boolean isBehindBestHeader() {
         return tree.best().tip().isHeavierThan(applied.tip());
@@ -657,6 +665,10 @@ public final class Chain {
         if (chainComponents.rules().mayProduce(header, votesInBlocks())) {
             return true;
         }
+        if (parent.isApplied() && parent.state().isEmpty() && mayHaveBeenValidator(header)) {
+            // Its turn is checked when the block is applied, for which the state of the parent is computed again.
+            return true;
+        }
         BlockNode ancestor = parent;
         for (int back = 0; ancestor.state().isEmpty() && back < LOOK_BACK_MAX; back++) {
             ancestor = ancestor.parentOrFail();
@@ -664,6 +676,14 @@ public final class Chain {
         return ancestor.state()
                 .filter(before -> chainComponents.rules().mayProduce(header, before.votes()))
                 .isPresent();
+    }
+
+    /** Whether the producer is a present or former member, or a validator that operators may have excluded. */
+    private boolean mayHaveBeenValidator(BlockHeader header) {
+        return header.seal() instanceof Seal.Signed seal
+                && (Members.status(state()::account, seal.validator()).isKnown()
+                        || !Bond.units(state().account(Bond.founding(seal.validator())))
+                                .isZero());
     }
 
     /** Maximum distance of a block's time ahead of the local clock, in milliseconds. */

@@ -92,6 +92,27 @@ public final class Sync {
         }
     }
 
+    /** The last header that this link has sent, if it is still known. */
+    public Optional<Hash> lastHeader(LinkId link) {
+        return Optional.ofNullable(peers.get(link))
+                .flatMap(SyncPeer::lastHeader)
+                .filter(chain::hasHeader);
+    }
+
+    /**
+     * Requests the headers that follow on the branch of this link, whatever its weight.
+     *
+     * @return false if another request is open
+     */
+    public boolean requestBranch(LinkId link, long nowMillis, Outbox out) {
+        SyncPeer syncPeer = peers.get(link);
+        if (syncPeer == null || syncPeer.isHeadersRequestOpen() || !isCandidate(syncPeer, nowMillis)) {
+            return false;
+        }
+        requestHeadersFrom(syncPeer, lastHeader(link).stream().toList(), false, nowMillis, out);
+        return true;
+    }
+
     /** Notes the chain tip that a link claims. */
     public void claimed(LinkId link, ChainTip tip) {
         SyncPeer syncPeer = peers.get(link);
@@ -121,8 +142,8 @@ public final class Sync {
     }
 
     /**
-     * Requests headers from the best candidate that claims more work than the best known header, unless such a request
-     * is open. Returns quickly if nothing has changed.
+     * Requests headers from the best candidate that claims more work than the best known header, or an unknown tip of
+     * any weight: a lighter branch may be the final one. Returns quickly if nothing has changed.
      */
     private void requestHeaders(long nowMillis, Outbox out) {
         BigInteger ourWork = chain.bestHeader().work();
@@ -133,7 +154,8 @@ public final class Sync {
         selectionWork = ourWork;
         if (isStale && hasRoom) {
             mostPromising(ourWork, nowMillis)
-                    .ifPresent(best -> requestHeadersFrom(best, List.of(), true, nowMillis, out));
+                    .ifPresent(best -> requestHeadersFrom(
+                            best, List.of(), best.tip().work().compareTo(ourWork) > 0, nowMillis, out));
         }
     }
 
@@ -152,7 +174,8 @@ public final class Sync {
             boolean isCandidate = !syncPeer.isHeadersRequestOpen()
                     && !syncPeer.hasSentAllHeaders()
                     && isCandidate(syncPeer, nowMillis)
-                    && syncPeer.tip().work().compareTo(ourWork) > 0;
+                    && (syncPeer.tip().work().compareTo(ourWork) > 0
+                            || !chain.hasHeader(syncPeer.tip().block()) && syncPeer.headerTimeouts() == 0);
             if (isCandidate && (best == null || MOST_PROMISING_FIRST.compare(syncPeer, best) < 0)) {
                 best = syncPeer;
             }
@@ -195,7 +218,7 @@ public final class Sync {
         long height = chain.header(block).map(header -> header.height().value()).orElse(0L);
         return peers.values().stream()
                 .filter(syncPeer -> syncPeer.hasRoomAt(nowMillis))
-                .filter(syncPeer -> syncPeer.tip().height().value() >= height)
+                .filter(syncPeer -> syncPeer.heightMax() >= height)
                 .min(Comparator.comparing(SyncPeer::isLate).thenComparingInt(SyncPeer::openBlocks));
     }
 

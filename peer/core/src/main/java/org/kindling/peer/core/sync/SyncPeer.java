@@ -15,6 +15,7 @@ final class SyncPeer {
     private final LinkId link;
     private final Limits.Sync limits;
     private ChainTip tip;
+    private long heightMax;
     private long headersDeadlineMillis = NEVER;
     private boolean isLeading;
     private boolean hasSentAllHeaders;
@@ -31,6 +32,7 @@ final class SyncPeer {
     SyncPeer(LinkId link, ChainTip tip, Limits.Sync limits) {
         this.link = link;
         this.tip = tip;
+        this.heightMax = tip.height().value();
         this.limits = limits;
         this.timeoutMillis = limits.blockTimeoutMillisMin();
     }
@@ -43,7 +45,13 @@ final class SyncPeer {
         return tip;
     }
 
+    /** The greatest height that it has claimed; the heaviest tip may be lower. */
+    long heightMax() {
+        return heightMax;
+    }
+
     void claimed(ChainTip claim) {
+        heightMax = Math.max(heightMax, claim.height().value());
         if (claim.work().compareTo(tip.work()) > 0) {
             tip = claim;
             hasSentAllHeaders = false;

@@ -1,8 +1,10 @@
 package org.kindling.peer.core.voting;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.LinkId;
@@ -10,31 +12,36 @@ import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
+import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
+import org.kindling.peer.core.sync.Sync;
 import org.kindling.peer.core.validation.CheckVotes;
 import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Validators;
+import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.message.Message;
 
 /**
  * Checks certificates received from other peers: one that fits the local final checkpoint is adopted, one that
  * contradicts it is reported as a conflict.
  *
- * <p>Only certificates signed by at least a third of the current stake are considered. Rationale: it costs nothing to
+ * <p>By itself a certificate counts only if a third of the current stake has signed it. Rationale: it costs nothing to
  * create another network and finalise blocks in it, and a validator without stake loses nothing by signing. Stake
  * counts instead of voting weight. Rationale: two partitions that stayed apart until their weights leaked have each
  * reduced the weight of the other.
  *
- * <p>Certificates for unknown blocks wait until the block arrives.
+ * <p>Any other counts once the block of its target is applied and names its electorate, as after an exclusion on
+ * another branch. The latest certificate of each link waits for that, while {@link BranchSearch} fetches the blocks.
  */
 public final class CertificateHandler {
     private static final int WAITING_MAX = 16;
@@ -45,6 +52,14 @@ public final class CertificateHandler {
     private final PendingOperations operations;
     private final Outbox out;
     private final VotingRules rules;
+    private final BranchSearch search;
+
+    /** False where anyone may have been a validator, and none can be excluded: sold keys could invent a conflict. */
+    private final boolean trustsFormerValidators;
+
+    /** The latest certificate of each link that says something new; its signatures may be unchecked. */
+    private final Map<LinkId, Certificate> claims = new LinkedHashMap<>();
+
     private final Set<LinkId> inCheck = new LinkedHashSet<>();
     /** Valid signatures, not evaluated yet. */
     private final Set<Certificate> waiting = BoundedMap.set(WAITING_MAX);
@@ -54,6 +69,7 @@ public final class CertificateHandler {
             Chain chain,
             Finality finality,
             Sessions sessions,
+            Sync sync,
             PendingOperations operations,
             Outbox out) {
         this.chain = chain;
@@ -62,11 +78,21 @@ public final class CertificateHandler {
         this.operations = operations;
         this.out = out;
         this.rules = VotingRules.of(spec);
+        this.search = new BranchSearch(chain, sync, out);
+        this.trustsFormerValidators = spec.membership().isOn() || spec.voting().stall() == Voting.Stall.OPERATOR;
     }
 
     public void received(LinkId from, Certificate certificate) {
+        if (rules.makesFinal(certificate.content()) && isNew(certificate)) {
+            claims.put(from, certificate);
+            check(from, certificate);
+        }
+    }
+
+    private void check(LinkId from, Certificate certificate) {
         boolean isWorthChecking =
-                rules.makesFinal(certificate.content()) && isNew(certificate) && isOfKnownValidators(certificate);
+                waiting.stream().noneMatch(other -> other.content().equals(certificate.content()))
+                        && (isOfKnownValidators(certificate) || isOfAppliedBlock(certificate));
         if (isWorthChecking && inCheck.add(from)) {
             Token token = out.compute(new CheckVotes(certificate.votes()));
             operations.expect(token, new PendingOperation.CheckCertificate(from, certificate));
@@ -75,9 +101,49 @@ public final class CertificateHandler {
 
     private boolean isNew(Certificate certificate) {
         Checkpoint theirs = certificate.content().source();
-        boolean isUndecided = theirs.slot().isAfter(finality.lastFinal().slot()) || finality.isContradictedBy(theirs);
-        return isUndecided
-                && waiting.stream().noneMatch(other -> other.content().equals(certificate.content()));
+        if (finality.isContradictedBy(theirs)) {
+            return !finality.isConflictLocated();
+        }
+        return theirs.slot().isAfter(finality.lastFinal().slot())
+                || theirs.equals(finality.lastFinal())
+                        && finality.certificate()
+                                .filter(own -> own.content().source().equals(theirs))
+                                .isEmpty();
+    }
+
+    private boolean isOfAppliedBlock(Certificate certificate) {
+        Hash target = certificate.content().target().block();
+        return chain.hasBlock(target)
+                && chain.checkpoints().areOfOneBranch(certificate.content())
+                && chain.header(target)
+                        .filter(header -> header.ballot()
+                                .electorate()
+                                .equals(certificate.electorate().root()))
+                        .isPresent();
+    }
+
+    /** Follows up the certificates that could not be judged when they arrived. */
+    public void wake(long nowMillis) {
+        search.wake(this::unexplained, nowMillis);
+    }
+
+    public long nextDeadlineMillis() {
+        return search.nextDeadlineMillis();
+    }
+
+    private List<LinkId> unexplained() {
+        claims.entrySet().removeIf(claim -> sessions.find(claim.getKey()).isEmpty() || !isNew(claim.getValue()));
+        List<LinkId> unexplained = new ArrayList<>();
+        new LinkedHashMap<>(claims).forEach((link, certificate) -> {
+            if (chain.hasBlock(certificate.content().target().block())
+                    && chain.lacking().isEmpty()) {
+                claims.remove(link);
+                check(link, certificate);
+            } else if (trustsFormerValidators || isOfKnownValidators(certificate)) {
+                unexplained.add(link);
+            }
+        });
+        return unexplained;
     }
 
     private boolean isOfKnownValidators(Certificate certificate) {
@@ -137,7 +203,13 @@ public final class CertificateHandler {
                 }
                 waiting.remove(certificate);
             } else if (chain.hasBlock(certificate.content().target().block())) {
+                Optional<Certificate> before = finality.certificate();
                 changes.addAll(finality.addCertificate(certificate, out));
+                if (!finality.certificate().equals(before)
+                        && ActiveRules.of(chain.state()).rules().rests()) {
+                    // No further votes may come from which the other links could form one.
+                    announce();
+                }
                 waiting.remove(certificate);
             } else if (!theirs.slot().isAfter(finality.lastFinal().slot())) {
                 waiting.remove(certificate);

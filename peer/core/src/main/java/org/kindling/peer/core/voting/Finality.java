@@ -69,6 +69,7 @@ public final class Finality {
 
     private @Nullable Checkpoint conflict;
     private Height agreedHeight = Height.GENESIS;
+    private boolean isConflictLocated;
     private boolean isStalled;
     private boolean isStallReported;
     private @Nullable Slot reportStallAfter;
@@ -311,13 +312,21 @@ public final class Finality {
      * @return whether it is the first
      */
     boolean reportConflict(Checkpoint theirs, Outbox out) {
-        if (conflict != null) {
-            return false;
+        boolean isFirst = conflict == null;
+        if (!isConflictLocated) {
+            conflict = theirs;
+            isConflictLocated = chain.hasHeader(theirs.block());
+            agreedHeight = chain.checkpoints().sharedHeight(theirs.block());
         }
-        conflict = theirs;
-        agreedHeight = chain.checkpoints().sharedHeight(theirs.block());
-        out.report(new VotingFact.Conflict(lastFinal, theirs));
-        return true;
+        if (isFirst) {
+            out.report(new VotingFact.Conflict(lastFinal, theirs));
+        }
+        return isFirst;
+    }
+
+    /** Whether there is a conflict, and it is known where the two chains have parted. */
+    boolean isConflictLocated() {
+        return isConflictLocated;
     }
 
     /**
@@ -370,6 +379,9 @@ public final class Finality {
     public boolean wake(long nowMillis, Slot quiet, boolean canWrite, Outbox out) {
         if (!spec.voting().isOn()) {
             return false;
+        }
+        if (conflict != null) {
+            reportConflict(conflict, out);
         }
         if (canWrite) {
             persisted.persist(lastFinal, Optional.ofNullable(certificate), out);

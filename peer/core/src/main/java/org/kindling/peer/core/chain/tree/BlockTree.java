@@ -160,8 +160,8 @@ public final class BlockTree {
         return wanted != null;
     }
 
-    /** Must be called when a block is applied; ends the preference set by {@link #seek}. */
-    public void applied(BlockNode block) {
+    /** Ends the preference that {@link #seek} has set for this block; must be called when a block is applied. */
+    public void endSeek(BlockNode block) {
         if (block.equals(wanted)) {
             wanted = null;
             moveToHeaviest();

@@ -1,5 +1,7 @@
 package org.kindling.localnet.spec;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -8,6 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.peer.shell.Production;
+import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -159,7 +163,14 @@ public final class StakeNetwork {
 
     public static void writeKeys(Path directory, List<KeyPair> keys) {
         for (int i = 0; i < keys.size(); i++) {
-            WalletFile.create(keyFile(directory, i + 1), keys.get(i));
+            Path wallet = keyFile(directory, i + 1);
+            WalletFile.create(wallet, keys.get(i));
+            try {
+                FirstStartMark.write(Production.signerRecordOf(wallet));
+            } catch (IOException e) {
+                throw new UncheckedIOException(
+                        "cannot write '" + Production.signerRecordOf(wallet) + "': " + e.getMessage(), e);
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.kindling.peer.boundary;
 
+import java.util.OptionalLong;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.WalletUrl;
@@ -94,6 +95,22 @@ public sealed interface Instruction {
         }
     }
 
+    /**
+     * States the present time, so that a validator whose clock agrees may sign far beyond its newest block.
+     *
+     * @param timeMillis Unix time according to the operator or a wallet; empty for a wallet that needs a new block and
+     *     does not tell its time
+     */
+    record ConfirmTime(OptionalLong timeMillis) implements Instruction {
+        /** Two times that differ by more do not agree. It covers a date without a time of day. */
+        public static final long TOLERANCE_MILLIS = 86_400_000;
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.confirmTime(this);
+        }
+    }
+
     /** Sends Goodbye on all links and persists the address book. */
     record Leave() implements Instruction {
         @Override
@@ -124,6 +141,11 @@ public sealed interface Instruction {
         R unban(Unban instruction);
 
         R leave(Leave instruction);
+
+        /** Programs written for earlier versions never give this instruction. */
+        default R confirmTime(ConfirmTime instruction) {
+            throw new UnsupportedOperationException("confirming the time");
+        }
 
         /** Programs written for earlier versions never create this kind. */
         default R propose(Propose instruction) {

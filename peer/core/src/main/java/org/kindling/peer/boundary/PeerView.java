@@ -281,6 +281,21 @@ public interface PeerView {
      */
     Turnout turnout(int most);
 
+    /** The validators whose votes count, or will after the pending changes. None in other implementations. */
+    default List<Voter> voters() {
+        return List.of();
+    }
+
+    /** What to try while no block becomes final or the own validator does not vote, the most harmless step first. */
+    default List<Remedy> remedies() {
+        return List.of();
+    }
+
+    /** The time of this peer while its validator waits for a second witness of it, Unix time; otherwise 0. */
+    default long unconfirmedTimeMillis() {
+        return 0;
+    }
+
     /** How this peer keeps up with the latest slots; all 0 where validators do not take turns. */
     default Punctuality punctuality() {
         return new Punctuality(0, 0, 0, 0);
@@ -396,7 +411,9 @@ public interface PeerView {
         /** A few checkpoints, while its own earlier votes arrive. */
         OWN_VOTES,
         /** The operator: its votes alone decide, so no other validator knows what is final. */
-        OPERATOR
+        OPERATOR,
+        /** The blocks of another peer, or the word of the operator that the network has never run. */
+        FIRST_START
     }
 
     /**

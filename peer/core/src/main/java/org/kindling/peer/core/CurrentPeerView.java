@@ -15,7 +15,9 @@ import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.RuleStatus;
+import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.core.chain.state.Bond;
 import org.kindling.peer.core.chain.state.KeyTransactions;
@@ -28,10 +30,12 @@ import org.kindling.peer.core.link.WalletUrls;
 import org.kindling.peer.core.membership.MemberForecasts;
 import org.kindling.peer.core.membership.MemberHandler;
 import org.kindling.peer.core.membership.MemberPresence;
+import org.kindling.peer.core.membership.Voters;
 import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.snapshot.SnapshotJoin;
 import org.kindling.peer.core.sync.Sync;
+import org.kindling.peer.core.voting.Advice;
 import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.peer.core.voting.ValidatorExits;
@@ -77,6 +81,7 @@ final class CurrentPeerView implements PeerView {
     private final MemberForecasts forecasts;
     private final SnapshotJoin snapshotJoin;
     private final WalletUrls walletUrls;
+    private final Voters voters;
 
     /** @param now time of the latest step, Unix milliseconds */
     CurrentPeerView(PeerComponents components, Handlers handlers, LongSupplier now) {
@@ -90,6 +95,7 @@ final class CurrentPeerView implements PeerView {
         this.forecasts = handlers.forecasts;
         this.snapshotJoin = handlers.snapshotJoin;
         this.walletUrls = handlers.walletUrls;
+        this.voters = handlers.voters;
     }
 
     @Override
@@ -327,6 +333,27 @@ final class CurrentPeerView implements PeerView {
     @Override
     public Turnout turnout(int most) {
         return spec().voting().isOn() ? participation.turnout(spec().slotAt(now.getAsLong()), most) : Turnout.NOBODY;
+    }
+
+    @Override
+    public List<Voter> voters() {
+        return spec().voting().isOn() ? voters.all(now.getAsLong()) : List.of();
+    }
+
+    @Override
+    public List<Remedy> remedies() {
+        return spec().voting().isOn() ? Advice.of(this, now.getAsLong()) : List.of();
+    }
+
+    @Override
+    public long unconfirmedTimeMillis() {
+        return components.witness.isMissing()
+                        && components
+                                .chain
+                                .votesInBlocks()
+                                .mayVote(components.setup.validator().publicKey())
+                ? now.getAsLong()
+                : 0;
     }
 
     @Override

@@ -102,6 +102,12 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
         }
 
         @Override
+        public NoResult confirmTime(Instruction.ConfirmTime instruction) {
+            components.witness.confirm(instruction, nowMillis);
+            return NoResult.DONE;
+        }
+
+        @Override
         public NoResult propose(Instruction.Propose instruction) {
             components.rules.propose(instruction.change());
             return NoResult.DONE;
@@ -368,7 +374,11 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
 
         @Override
         public void checkAnswer(PendingOperation.CheckAnswer check) {
-            handlers.receipts.checked(check, (AnswerChecked) event.result(), nowMillis);
+            AnswerChecked outcome = (AnswerChecked) event.result();
+            if (outcome.flaw().isEmpty()) {
+                components.witness.answered(check.answer(), nowMillis);
+            }
+            handlers.receipts.checked(check, outcome, nowMillis);
             components.traversal.review(nowMillis);
         }
 

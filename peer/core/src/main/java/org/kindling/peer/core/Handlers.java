@@ -31,6 +31,7 @@ import org.kindling.peer.core.membership.MemberLedger;
 import org.kindling.peer.core.membership.MemberPresence;
 import org.kindling.peer.core.membership.OwnAppointment;
 import org.kindling.peer.core.membership.RefusalNotices;
+import org.kindling.peer.core.membership.Voters;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperations;
 import org.kindling.peer.core.session.Sessions;
@@ -59,6 +60,7 @@ final class Handlers {
     final CarrierHandler carriers;
     final MemberHandler members;
     final MemberPresence presence;
+    final Voters voters;
     final WalletUrls walletUrls;
     final MemberForecasts forecasts;
 
@@ -104,12 +106,15 @@ final class Handlers {
         ownTransactions = new OwnTransactionTracker(
                 peer.own, peer.settlement, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
-        MemberLedger ledger = new MemberLedger(spec, chain, finality, peer.rest, sync, peer.clock, peer.storage);
+        ownVotes = ownVotes(peer, recovered, nowMillis);
+        MemberLedger ledger =
+                new MemberLedger(spec, chain, finality, peer.rest, sync, peer.clock, peer.storage, ownVotes);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         walletUrls = new WalletUrls(out);
         Admission admission = new Admission(setup, ledger, carriers, chain, sessions, out);
         members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);
+        voters = new Voters(spec, chain, finality, presence, peer.stall);
         forecasts = new MemberForecasts(spec, ledger, members, presence, carriers, chain, mempool);
 
         records = new RecordHandler(limits.discovery(), peer.announced, peer.secret, discovery, operations, out);
@@ -120,7 +125,6 @@ final class Handlers {
         handshakes =
                 new HandshakeHandler(setup, links, admission, sessions, discovery, peer.ownRecord, chain, records, out);
 
-        ownVotes = ownVotes(peer, recovered, nowMillis);
         certificates = new CertificateHandler(spec, chain, finality, sessions, sync, operations, out);
         votes = new VoteHandler(chain, finality, gossip, ownVotes, certificates, operations, out);
 
@@ -164,7 +168,8 @@ final class Handlers {
     private static OwnVotes ownVotes(PeerComponents peer, RecoveredState recovered, long nowMillis) {
         SigningHistory history = new SigningHistory(
                 peer.setup, recovered, peer.chain, peer.finality, peer.sync, peer.sessions, peer.discovery, nowMillis);
-        VotingClock votingClock = new VotingClock(peer.setup, peer.chain, peer.clock, peer.out, nowMillis);
+        VotingClock votingClock =
+                new VotingClock(peer.setup, peer.chain, peer.clock, peer.witness, peer.out, nowMillis);
         return new OwnVotes(
                 peer.setup,
                 recovered.lastSigned(),
@@ -173,6 +178,7 @@ final class Handlers {
                 peer.chain,
                 peer.finality,
                 peer.rest,
+                peer.stall,
                 peer.producer,
                 peer.operations,
                 peer.out,

@@ -25,6 +25,7 @@ import org.kindling.peer.core.mempool.BlockTemplates;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperations;
 import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.rules.LongStall;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.rules.RuleHandler;
 import org.kindling.peer.core.session.ClockWatch;
@@ -35,6 +36,7 @@ import org.kindling.peer.core.transaction.OwnTransactions;
 import org.kindling.peer.core.transaction.Settlement;
 import org.kindling.peer.core.traversal.Traversal;
 import org.kindling.peer.core.voting.Finality;
+import org.kindling.peer.core.voting.TimeWitness;
 import org.kindling.peer.core.voting.ValidatorExits;
 import org.kindling.peer.core.voting.VoteParticipation;
 import org.kindling.protocol.identity.NetworkId;
@@ -74,6 +76,8 @@ final class PeerComponents {
     final Finality finality;
     final RuleHandler rules;
     final Rest rest;
+    final LongStall stall;
+    final TimeWitness witness;
     final Producer producer;
     final SlotLoadMonitor slotLoad;
     final Backpressure backpressure;
@@ -105,6 +109,8 @@ final class PeerComponents {
         this.finality = new Finality(setup.spec(), chain, recoveredState, operations);
         this.rules = new RuleHandler(setup, recoveredState.proposals(), chain, sessions, operations, out);
         this.rest = new Rest(setup.spec(), chain, mempool, this::hasMoreThanTransactions, nowMillis);
+        this.stall = new LongStall(setup.spec(), chain, rest, sessions, nowMillis);
+        this.witness = new TimeWitness(chain, rest, sessions, mempool);
         this.sync = new Sync(limits.sync(), chain, setup.random(), quietMillis(setup.spec()), nowMillis);
         this.backpressure = new Backpressure(setup, chain, mempool, gossip);
         this.producer = producer(nowMillis);
@@ -119,7 +125,11 @@ final class PeerComponents {
         this.settlement = new Settlement(setup.spec(), chain, finality);
         recoveredState.snapshot().ifPresent(settlement::startAt);
         this.participation = new VoteParticipation(
-                chain, finality.book(), setup.spec().voting().checkpointSlots(), rest::wasRestingLately);
+                chain,
+                finality.book(),
+                setup.spec().voting().checkpointSlots(),
+                rest::wasRestingLately,
+                stall::showsLife);
         this.exits = new ValidatorExits(setup, recoveredState.lastSigned(), chain, finality);
     }
 
@@ -169,7 +179,11 @@ final class PeerComponents {
     /** What discovery needs to know of the other components. */
     DiscoveryContext discoveryContext() {
         return new DiscoveryContext(
-                ownRecord.current(), sessions, chain.tip(), chain.bestHeader(), chain::block, rest.isResting());
+                ownRecord.current(), sessions, chain.tip(), chain.bestHeader(), chain::block, !isBlockExpected());
+    }
+
+    boolean isBlockExpected() {
+        return !rest.isResting() && !stall.isPaused() && !witness.isMissing();
     }
 
     private static long quietMillis(NetworkSpec spec) {

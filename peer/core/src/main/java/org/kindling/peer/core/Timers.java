@@ -63,6 +63,8 @@ final class Timers {
                 Timer.of(this::standIn, peer.discovery.standIn()::nextDeadline).onlyWhile(hasRecord),
                 Timer.withoutDeadline(now -> updateOwnRecord()),
                 Timer.withoutDeadline(now -> peer.clock.wake(now, peer.out)),
+                Timer.withoutDeadline(peer.witness::wake),
+                Timer.withoutDeadline(peer.stall::wake),
                 Timer.of(this::gossip, peer.gossip::nextDeadlineMillis),
                 Timer.of(handlers.ownTransactions::wake, handlers.ownTransactions::nextDeadlineMillis),
                 Timer.of(handlers.members::wake, handlers.members::nextDeadline),
@@ -135,12 +137,13 @@ final class Timers {
     }
 
     private void sync(long nowMillis) {
-        peer.sync.expectBlocks(!peer.rest.isResting());
+        peer.sync.expectBlocks(peer.isBlockExpected());
         peer.sync.wake(nowMillis, peer.out);
     }
 
     private void followFinality(long nowMillis) {
-        if (peer.finality.wake(nowMillis, peer.rest.quietSlot(), !peer.storage.isBroken(), peer.out)) {
+        if (peer.finality.wake(nowMillis, peer.rest.quietSlot(), !peer.storage.isBroken(), peer.out)
+                && peer.stall.isVoteDue(peer.setup.spec().slotAt(nowMillis))) {
             handlers.certificates.announce();
         }
     }

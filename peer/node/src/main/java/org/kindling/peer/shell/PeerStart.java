@@ -26,6 +26,7 @@ import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.CredentialFile;
+import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.peer.shell.disk.store.OpenDirectory;
 import org.kindling.peer.shell.disk.store.RememberedPort;
 import org.kindling.peer.shell.disk.store.SignerFile;
@@ -279,9 +280,23 @@ record PeerStart(Facilities facilities, PeerOptions options) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
             return recovered.with(known.withoutTwin(), isComplete ? Signatures.ON_DISK : Signatures.ABANDONED);
         }
+        if (ahead.isEmpty() && !isBackup && known.equals(LastSigned.NOTHING) && !isKnownAsUnused(openDirectory)) {
+            return recovered.with(known, Signatures.UNKNOWN);
+        }
         return ahead.map(record ->
                         recovered.with(known.and(record.signed().orElse(LastSigned.NOTHING)), Signatures.MISSING))
                 .orElse(isBackup ? recovered.with(known, Signatures.MISSING) : recovered);
+    }
+
+    /** A node key is as old as its directory, and a program that passes a key without a record vouches for it. */
+    private boolean isKnownAsUnused(OpenDirectory openDirectory) throws IOException {
+        Optional<Path> file = options.production().signerRecord();
+        return file.isEmpty()
+                || FirstStartMark.isValid(file.get(), System.currentTimeMillis())
+                || signerRecord()
+                        .filter(record ->
+                                record.node().equals(openDirectory.node().hex()))
+                        .isPresent();
     }
 
     private Optional<SignerFile> signerRecord() throws IOException {

@@ -44,7 +44,9 @@ public record RecoveredState(
         /** Later signatures are missing: the disk is new, or was restored from a backup. */
         MISSING,
         /** Signatures may be missing, and the operator has confirmed that no running peer has received them. */
-        ABANDONED
+        ABANDONED,
+        /** The disk has no signature, and nothing shows that this is the first start of the key. */
+        UNKNOWN
     }
 
     public RecoveredState {

@@ -61,8 +61,8 @@ public final class BlockProduction {
                 && !clock.isOff()
                 && !rules.isOutdated()
                 && chain.isComplete();
-        boolean isHistoryMissing = ConsensusKind.of(spec) == ConsensusKind.STAKE && ownVotes.isHistoryMissing();
-        if (isFit && !isHistoryMissing && !importer.isImportingOwn()) {
+        boolean mayProduce = ConsensusKind.of(spec) != ConsensusKind.STAKE || ownVotes.mayPropose();
+        if (isFit && mayProduce && !importer.isImportingOwn()) {
             producer.resume();
         } else {
             producer.pause();

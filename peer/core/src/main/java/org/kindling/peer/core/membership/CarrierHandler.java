@@ -133,6 +133,12 @@ public final class CarrierHandler {
             tellAll(new Message.Carries(own.get(), isSynced));
         }
         linked.values().forEach(message -> learn(message.carrier(), nowMillis));
+        if (isSynced && ledger.mayPropose(own.get().validator())) {
+            linked.forEach((link, message) -> sessions.find(link)
+                    .filter(session -> !message.isSynced()
+                            && ledger.isValidator(message.carrier().validator()))
+                    .ifPresent(session -> ledger.wakeFor(session.sinceMillis(), nowMillis)));
+        }
     }
 
     /** What the remote end has said about itself; empty if it is of a version that says nothing. */

@@ -10,6 +10,7 @@ import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.peer.core.voting.Finality;
+import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Account;
@@ -24,6 +25,9 @@ public final class MemberLedger {
     /** Without a final checkpoint for so many checkpoints the ledger may be old. */
     private static final long OLD_CHECKPOINTS = 10;
 
+    /** Enough for a validator that has just started to fetch a few blocks and say so. */
+    private static final long WAKE_CHECKPOINTS = 8;
+
     private final NetworkSpec spec;
     private final Chain chain;
     private final Finality finality;
@@ -31,6 +35,7 @@ public final class MemberLedger {
     private final Sync sync;
     private final ClockWatch clock;
     private final StorageRecovery storage;
+    private final OwnVotes ownVotes;
     private final MemberTransactions rules;
 
     public MemberLedger(
@@ -40,7 +45,9 @@ public final class MemberLedger {
             Rest rest,
             Sync sync,
             ClockWatch clock,
-            StorageRecovery storage) {
+            StorageRecovery storage,
+            OwnVotes ownVotes) {
+        this.ownVotes = ownVotes;
         this.spec = spec;
         this.chain = chain;
         this.finality = finality;
@@ -103,13 +110,33 @@ public final class MemberLedger {
         return sync.isAwaitingHeaders() || chain.bestHeader().height().isAbove(nextHeight());
     }
 
-    /** Whether this peer could vote now, as far as its chain, clock and disk are concerned. */
+    /** Whether this peer could vote now, as far as its chain, clock, disk and key are concerned. */
     boolean isSynced() {
         return chain.height().isAbove(Height.GENESIS)
                 && !isBehind()
                 && chain.isComplete()
                 && !clock.isOff()
+                && !ownVotes.isHindered()
                 && !storage.isBroken();
+    }
+
+    /**
+     * Ends a rest for a validator that is linked since then and cannot vote. Rationale: after the loss of its disk it
+     * waits for new votes. The pauses grow fourfold, because votes may not be what it lacks.
+     */
+    void wakeFor(long sinceMillis, long nowMillis) {
+        long firstMillis = WAKE_CHECKPOINTS
+                * spec.voting().checkpointSlots()
+                * spec.voting().slotMillis();
+        if (rest.isResting()
+                && nowMillis - sinceMillis
+                        >= Math.max(firstMillis, 4 * (chain.headHeader().timeMillis() - sinceMillis))) {
+            rest.interrupt();
+        }
+    }
+
+    boolean mayPropose(PublicKey key) {
+        return chain.votesInBlocks().proposers().contains(key);
     }
 
     boolean isSettled() {

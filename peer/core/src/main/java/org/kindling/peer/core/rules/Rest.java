@@ -23,6 +23,7 @@ public final class Rest {
     private final BooleanSupplier hasOtherWork;
 
     private Hash head = Hash.ZERO;
+    private Hash interrupted = Hash.ZERO;
     private ActiveRules active;
     private long mempoolChanges = -1;
     private boolean hasTransactions;
@@ -45,7 +46,7 @@ public final class Rest {
 
     /** Called before each event is handled. */
     public void advanceTo(long millis) {
-        if (isSettled() && spec.slotAt(millis).isAfter(spec.slotAt(nowMillis))) {
+        if (active().rules().rests() && spec.slotAt(millis).isAfter(spec.slotAt(nowMillis))) {
             // With the time, transactions expire or become valid.
             mempoolChanges = -1;
         }
@@ -112,8 +113,13 @@ public final class Rest {
                 .plus(Math.max(1, active().rules().idleMillis() / spec.voting().slotMillis()));
     }
 
-    private boolean hasWork() {
-        return hasTransactions() || hasOtherWork.getAsBoolean();
+    /** Ends the rest on this head, because a validator waits for new votes. */
+    public void interrupt() {
+        interrupted = chain.headHeader().id();
+    }
+
+    boolean hasWork() {
+        return interrupted.equals(chain.headHeader().id()) || hasTransactions() || hasOtherWork.getAsBoolean();
     }
 
     /** Once there is one, further arrivals cost no selection. */

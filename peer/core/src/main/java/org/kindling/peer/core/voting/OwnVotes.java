@@ -18,6 +18,7 @@ import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.rules.LongStall;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NetworkId;
@@ -46,6 +47,7 @@ public final class OwnVotes {
     private final Chain chain;
     private final Finality finality;
     private final Rest rest;
+    private final LongStall stall;
     private final Producer producer;
     private final PendingOperations operations;
     private final Outbox out;
@@ -69,6 +71,7 @@ public final class OwnVotes {
             Chain chain,
             Finality finality,
             Rest rest,
+            LongStall stall,
             Producer producer,
             PendingOperations operations,
             Outbox out,
@@ -78,6 +81,7 @@ public final class OwnVotes {
         this.chain = chain;
         this.finality = finality;
         this.rest = rest;
+        this.stall = stall;
         this.producer = producer;
         this.operations = operations;
         this.out = out;
@@ -98,6 +102,7 @@ public final class OwnVotes {
 
     /** Learns from a correctly signed vote what the local key has signed, and whether a second signer uses it. */
     void received(Vote vote) {
+        stall.heard(vote);
         if (!vote.validator().equals(validator.publicKey())) {
             return;
         }
@@ -125,8 +130,25 @@ public final class OwnVotes {
     }
 
     /** Whether the local key may not sign yet, because it is not known what it has signed before. */
-    public boolean isHistoryMissing() {
+    private boolean isHistoryMissing() {
         return history.isMissing();
+    }
+
+    private boolean maySign() {
+        return !isHistoryMissing() && !clock.lacksWitness();
+    }
+
+    /** Whether the local key may sign a block, and the block would be of use. */
+    public boolean mayPropose() {
+        return maySign() && !stall.isPaused();
+    }
+
+    /** Whether the local key cannot vote for a reason that a few slots do not end. */
+    public boolean isHindered() {
+        return hasDoppelganger()
+                || silentUntilMillis() > 0
+                || clock.lacksWitness()
+                || isHistoryMissing() && historyWait() == PeerView.HistoryWait.VALIDATORS;
     }
 
     /** What signing waits for. */
@@ -186,17 +208,17 @@ public final class OwnVotes {
     public void wake(long nowMillis, boolean isReady) {
         Slot slot = spec.slotAt(nowMillis);
         updateHistory(nowMillis);
-        if (rest.isSettled()) {
+        if (rest.isSettled() || !isVoting()) {
             next = next.orLater(slot);
             return;
         }
         boolean isDue = nowMillis >= dueMillis() || isFirstBlockWritten(slot) && nowMillis >= silentAfterStartMillis;
-        if (!isVoting() || !isDue) {
+        if (!isDue) {
             return;
         }
         boolean isLate = slot.isAfter(next);
         clock.compare();
-        if (!isLate && isReady && !isHistoryMissing() && clock.isTrusted(nowMillis)) {
+        if (!isLate && isReady && maySign() && clock.isTrusted(nowMillis) && stall.isVoteDue(slot)) {
             reportSilence();
             content(slot).ifPresent(this::persistRecord);
         }
@@ -284,6 +306,8 @@ public final class OwnVotes {
     /** Signs the vote, after its record is on disk. */
     public Vote sign(PendingOperation.CastVote operation) {
         written = written.and(operation.content());
-        return operation.content().sign(validator);
+        Vote vote = operation.content().sign(validator);
+        stall.heard(vote);
+        return vote;
     }
 }

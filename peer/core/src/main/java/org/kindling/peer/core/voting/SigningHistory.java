@@ -31,7 +31,8 @@ import org.kindling.protocol.ledger.Slot;
  *
  * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
  * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
- * created.
+ * created. Without evidence of a first start this holds only for a key that cannot decide alone, and after the first
+ * week of the network only on the blocks of others.
  *
  * <p>A key with a supermajority never meets the first condition; its operator has to confirm that no other peer has
  * later blocks. That confirmation also helps if all validators have lost their disks. It takes effect after eight
@@ -41,6 +42,9 @@ import org.kindling.protocol.ledger.Slot;
 public final class SigningHistory {
     /** Age of a network up to which an empty disk is taken for a first start. */
     private static final int YOUNG_CHECKPOINTS = 32;
+
+    /** Time after the creation of a network in which its founding validators are expected to start. */
+    public static final long FOUNDING_MILLIS = 7 * 86_400_000L;
 
     private static final int SETTLED_CHECKPOINTS = 8;
     /** As long as the guard listens after a start, so that votes of a second machine with the key arrive. */
@@ -86,9 +90,13 @@ public final class SigningHistory {
         this.start = spec.slotAt(nowMillis);
         this.checked = start;
         this.calm = start;
-        this.isComplete = signatures == Signatures.ON_DISK
+        this.isComplete = isWithoutKnownLoss()
                 && (!recovered.lastSigned().equals(LastSigned.NOTHING)
                         || !hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, start));
+    }
+
+    private boolean isWithoutKnownLoss() {
+        return signatures == Signatures.ON_DISK || signatures == Signatures.UNKNOWN;
     }
 
     private boolean hasPassed(int checkpoints, Slot since, Slot now) {
@@ -193,7 +201,13 @@ public final class SigningHistory {
 
     /** Whether nothing shows that the key has ever signed. */
     private boolean isUnused(LastSigned known) {
-        return signatures == Signatures.ON_DISK && known.equals(LastSigned.NOTHING);
+        return isWithoutKnownLoss() && known.equals(LastSigned.NOTHING) && !mayStartSecondHistory();
+    }
+
+    private boolean mayStartSecondHistory() {
+        return signatures == Signatures.UNKNOWN
+                && (isSupermajorityAlone()
+                        || chain.height().isGenesis() && startMillis - spec.genesisTimeMillis() > FOUNDING_MILLIS);
     }
 
     /**
@@ -202,8 +216,11 @@ public final class SigningHistory {
      * @param known what the key has signed, as far as it is known
      */
     HistoryWait waitsFor(LastSigned known) {
-        if (isComplete || signatures == Signatures.ON_DISK && !isMissing()) {
+        if (isComplete || isWithoutKnownLoss() && !isMissing()) {
             return HistoryWait.NONE;
+        }
+        if (mayStartSecondHistory() && chain.height().isGenesis()) {
+            return HistoryWait.FIRST_START;
         }
         if (needsLink()) {
             return HistoryWait.LINK;

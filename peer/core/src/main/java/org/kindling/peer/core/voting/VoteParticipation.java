@@ -3,6 +3,7 @@ package org.kindling.peer.core.voting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -26,9 +27,19 @@ public final class VoteParticipation {
     private final VoteBook book;
     private final int checkpointSlots;
     private final BooleanSupplier isResting;
+    private final Predicate<PublicKey> showsLife;
 
-    /** @param checkpointSlots slots between two checkpoints */
-    public VoteParticipation(Chain chain, VoteBook book, int checkpointSlots, BooleanSupplier isResting) {
+    /**
+     * @param checkpointSlots slots between two checkpoints
+     * @param showsLife whether a validator casts the few votes that are due in a long stall
+     */
+    public VoteParticipation(
+            Chain chain,
+            VoteBook book,
+            int checkpointSlots,
+            BooleanSupplier isResting,
+            Predicate<PublicKey> showsLife) {
+        this.showsLife = showsLife;
         this.isResting = isResting;
         this.chain = chain;
         this.book = book;
@@ -85,6 +96,7 @@ public final class VoteParticipation {
         BranchFinality head = chain.votesInBlocks();
         long since = (isResting.getAsBoolean() ? head.slot() : now).value() - LATEST_CHECKPOINTS * checkpointSlots;
         return isResting.getAsBoolean() && head.hasVotedAfter(validator, since)
+                || showsLife.test(validator)
                 || book.latestOf(validator)
                         .filter(vote -> vote.target().slot().value() > since)
                         .isPresent();

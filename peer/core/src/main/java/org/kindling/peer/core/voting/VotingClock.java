@@ -20,6 +20,7 @@ public final class VotingClock {
 
     private final Chain chain;
     private final ClockWatch clock;
+    private final TimeWitness witness;
     private final Outbox out;
     private final PublicKey validator;
     private final long isolatedWaitMillis;
@@ -27,9 +28,11 @@ public final class VotingClock {
     private boolean hasSeenReference;
     private boolean isContradicted;
 
-    public VotingClock(PeerSetup setup, Chain chain, ClockWatch clock, Outbox out, long nowMillis) {
+    public VotingClock(
+            PeerSetup setup, Chain chain, ClockWatch clock, TimeWitness witness, Outbox out, long nowMillis) {
         this.chain = chain;
         this.clock = clock;
+        this.witness = witness;
         this.out = out;
         this.validator = setup.validator().publicKey();
         this.isolatedWaitMillis = (long) ISOLATED_INTERVALS
@@ -57,6 +60,10 @@ public final class VotingClock {
         if (isDisputed() && !wasContradicted && !clock.isOff()) {
             out.report(new Fact.ClockOff(offset));
         }
+    }
+
+    boolean lacksWitness() {
+        return witness.isMissing();
     }
 
     boolean isTrusted(long nowMillis) {

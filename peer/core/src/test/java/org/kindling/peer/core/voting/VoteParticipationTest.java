@@ -39,7 +39,7 @@ final class VoteParticipationTest {
             book.add(vote, branch.chain().votesInBlocks().voters());
         }
 
-        double votedLately = new VoteParticipation(branch.chain(), book, 1, () -> false)
+        double votedLately = new VoteParticipation(branch.chain(), book, 1, () -> false, key -> false)
                 .turnout(now, 10)
                 .votedLately();
 

@@ -36,6 +36,13 @@ final class OwnValidatorAnswers {
         HISTORY_ARRIVES(
                 "its data directory does not know what the key has signed, and earlier votes may still arrive",
                 "wait about ten checkpoints; it then continues by itself"),
+        HISTORY_UNKNOWN(
+                "its data directory has no block, and nothing shows that this key has never signed",
+                "if the network has run before, start its data directory or a backup of it, or link to a member's peer"
+                        + " (kindling peers add HOST:PORT). Only if it has never run, start this peer again with --take-over"),
+        TIME_UNCONFIRMED(
+                "its newest block is long ago, and nothing confirms the date of this machine",
+                "if that date is right: kindling confirm-date YYYY-MM-DD; otherwise correct it, and restart this peer"),
         HISTORY_NEEDS_OPERATOR(
                 "its data directory does not know what the key has signed, and no other validator does, because its votes"
                         + " alone decide",
@@ -78,6 +85,7 @@ final class OwnValidatorAnswers {
                 case LINK -> Optional.of(HISTORY_NEEDS_LINK);
                 case VALIDATORS -> Optional.of(HISTORY_NEEDS_VALIDATORS);
                 case OWN_VOTES -> Optional.of(HISTORY_ARRIVES);
+                case FIRST_START -> Optional.of(HISTORY_UNKNOWN);
                 case OPERATOR -> Optional.of(HISTORY_NEEDS_OPERATOR);
             };
         }
@@ -89,7 +97,8 @@ final class OwnValidatorAnswers {
         if (own.stake().isZero() && !own.isGuilty() || ExitAnswers.isShutOut(view)) {
             return Optional.empty();
         }
-        Optional<Obstacle> obstacle = Obstacle.of(own);
+        Optional<Obstacle> obstacle =
+                view.unconfirmedTimeMillis() > 0 ? Optional.of(Obstacle.TIME_UNCONFIRMED) : Obstacle.of(own);
         Optional<Instant> until = obstacle.filter(Obstacle.SIGNED_AHEAD::equals)
                 .map(ahead -> Instant.ofEpochMilli(own.silentUntilMillis()));
         String words = obstacle.map(known ->

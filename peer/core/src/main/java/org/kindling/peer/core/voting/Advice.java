@@ -1,0 +1,121 @@
+package org.kindling.peer.core.voting;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.Remedy.Kind;
+import org.kindling.peer.boundary.Voter;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.Role;
+import org.kindling.protocol.ledger.Voting;
+
+/** Chooses the remedies that {@code status} and {@code doctor} print, and that the lab's operator follows. */
+public final class Advice {
+    /** A longer wait is no remedy. */
+    private static final long WAIT_MILLIS_MAX = 2 * 86_400_000L;
+
+    private Advice() {}
+
+    /** As {@link PeerView#remedies}. */
+    public static List<Remedy> of(PeerView view, long nowMillis) {
+        if (view.finality().hasConflict()) {
+            return steps(Kind.REJOIN);
+        }
+        if (view.pausedUntilMillis() > 0) {
+            return steps(
+                    Kind.CORRECT_CLOCK, view.pausedUntilMillis() - nowMillis > WAIT_MILLIS_MAX ? Kind.FORK : Kind.WAIT);
+        }
+        if (view.unconfirmedTimeMillis() > 0) {
+            return steps(Kind.CORRECT_CLOCK, Kind.CONFIRM_CLOCK);
+        }
+        List<Remedy> own = forOwnValidator(view, nowMillis);
+        if (!own.isEmpty() || !view.finality().isStalled()) {
+            return own;
+        }
+        boolean isResuming = !view.sync().isCaughtUp() && !view.links().isEmpty()
+                || view.turnout(0).votedLately() > 2.0 / 3;
+        return isResuming ? steps(Kind.WAIT) : forStall(view);
+    }
+
+    private static List<Remedy> forOwnValidator(PeerView view, long nowMillis) {
+        PeerView.OwnValidator own = view.ownValidator();
+        if (!view.presence(own.key()).isValidator()) {
+            return List.of();
+        }
+        if (own.isClockOff()) {
+            return steps(Kind.CORRECT_CLOCK);
+        }
+        if (own.hasTwin()) {
+            return steps(Kind.TAKE_OVER);
+        }
+        if (own.silentUntilMillis() > 0) {
+            return own.silentUntilMillis() - nowMillis > WAIT_MILLIS_MAX
+                    ? List.of(
+                            Remedy.of(Kind.CORRECT_CLOCK),
+                            new Remedy(Kind.REPLACE_VALIDATOR, List.of(own.key())),
+                            Remedy.of(Kind.FORK))
+                    : steps(Kind.CORRECT_CLOCK, Kind.WAIT);
+        }
+        return switch (own.historyWait()) {
+            case NONE -> List.of();
+            case OWN_VOTES -> steps(Kind.WAIT);
+            case LINK, OPERATOR, FIRST_START -> steps(Kind.LINK, Kind.TAKE_OVER);
+            case VALIDATORS ->
+                List.of(
+                        new Remedy(
+                                Kind.START_VALIDATORS,
+                                view.voters().stream()
+                                        .map(Voter::key)
+                                        .filter(key -> !key.equals(own.key()))
+                                        .toList()),
+                        Remedy.of(Kind.TAKE_OVER));
+        };
+    }
+
+    private static List<Remedy> forStall(PeerView view) {
+        List<Voter> voters = view.voters();
+        List<PublicKey> lost = Voter.lost(voters);
+        List<PublicKey> hindered = voters.stream()
+                .filter(voter -> voter.isMissed() && voter.sign().runs())
+                .map(Voter::key)
+                .toList();
+        List<Remedy> remedies = new ArrayList<>();
+        if (!lost.isEmpty()) {
+            remedies.add(new Remedy(Kind.START_VALIDATORS, lost));
+            remedies.add(Remedy.of(Kind.LINK));
+        }
+        if (hindered.equals(List.of(view.ownValidator().key()))
+                && view.self().content().roles().contains(Role.PRODUCER)) {
+            // It listens for a few slots after its start.
+            remedies.add(Remedy.of(Kind.WAIT));
+        } else if (!hindered.isEmpty()) {
+            remedies.add(new Remedy(Kind.CHECK_VALIDATORS, hindered));
+        } else {
+            remedies.add(lastResort(view, voters, lost));
+        }
+        return remedies;
+    }
+
+    private static Remedy lastResort(PeerView view, List<Voter> voters, List<PublicKey> lost) {
+        Voting.Stall rule = view.spec().voting().stall();
+        if (!Voter.suffice(voters, lost)) {
+            return Remedy.of(Kind.FORK);
+        }
+        if (lost.isEmpty()) {
+            return Remedy.of(Kind.WAIT);
+        }
+        // A leak cannot help a set of which no validator is left.
+        if (rule == Voting.Stall.LEAK && view.turnout(0).votedLately() > 0) {
+            return Remedy.of(Kind.WAIT);
+        }
+        boolean canExclude = rule == Voting.Stall.OPERATOR
+                || view.spec().membership().isOn() && view.rules().active().isSecondOrLater();
+        return canExclude ? new Remedy(Kind.EXCLUDE, lost) : Remedy.of(Kind.FORK);
+    }
+
+    private static List<Remedy> steps(Kind... kinds) {
+        return Stream.of(kinds).map(Remedy::of).toList();
+    }
+}

@@ -1,0 +1,113 @@
+package org.kindling.peer.core.voting;
+
+import java.util.List;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.peer.core.rules.Rest;
+import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
+import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/**
+ * Keeps a validator from signing far beyond its newest block on the word of its own clock alone (decision 32).
+ *
+ * <p>Rationale: a clock that is a year ahead looks like a machine that was off for a year, and nothing can follow a
+ * final block before its time.
+ */
+public final class TimeWitness {
+    private static final long DAY_MILLIS = 86_400_000;
+
+    /** The gap beyond the longest rest that needs no witness. */
+    private static final long GAP_MILLIS = DAY_MILLIS;
+
+    /** The same for programs that expect blocks and cannot tell the time. It still catches a wrong year. */
+    private static final long LENIENT_GAP_MILLIS = 180 * DAY_MILLIS;
+
+    private static final int TRANSACTIONS_MAX = 64;
+
+    private final Chain chain;
+    private final Rest rest;
+    private final Sessions sessions;
+    private final Mempool mempool;
+    private long trustedMillis;
+    private boolean isMissing;
+    private boolean isDeniedByTracker;
+
+    public TimeWitness(Chain chain, Rest rest, Sessions sessions, Mempool mempool) {
+        this.chain = chain;
+        this.rest = rest;
+        this.sessions = sessions;
+        this.mempool = mempool;
+    }
+
+    /** Whether nothing may be signed for the present time. */
+    public boolean isMissing() {
+        return isMissing;
+    }
+
+    /** Called after each event. A time that is trusted stays so while it advances without a gap. */
+    public void wake(long nowMillis) {
+        RuleSet rules = rest.active().rules();
+        long gapMax = rules.rests() ? rules.idleMillis() + GAP_MILLIS : LENIENT_GAP_MILLIS;
+        if (chain.height().isGenesis()) {
+            return;
+        }
+        isMissing = gapMillis(nowMillis) > gapMax && !isWitnessed(nowMillis);
+        if (!isMissing) {
+            trustedMillis = nowMillis;
+        }
+    }
+
+    private long gapMillis(long nowMillis) {
+        return nowMillis - Math.max(trustedMillis, chain.headHeader().timeMillis());
+    }
+
+    /** A transaction may have been signed with the same wrong clock, so any other clock outweighs it. */
+    private boolean isWitnessed(long nowMillis) {
+        // The clock of an older link was compared before the gap.
+        List<Session> links = sessions.settled().stream()
+                .filter(link -> link.sinceMillis() > trustedMillis)
+                .toList();
+        return links.isEmpty()
+                ? !isDeniedByTracker
+                        && mempool.list(TRANSACTIONS_MAX).stream()
+                                .anyMatch(waiting -> isOfNow(waiting.body(), nowMillis))
+                : links.stream().anyMatch(link -> agrees(link.clockOffsetMillis()));
+    }
+
+    /** Peers sign their joins and signs of life by themselves, with a height for an expiry. */
+    private static boolean isOfNow(TransactionBody body, long nowMillis) {
+        long expiry = body.expiry().value();
+        return expiry >= TransactionBody.TIME_MIN
+                ? expiry >= nowMillis
+                : !(body.payload() instanceof Payload.Join || body.payload() instanceof PayloadV2.Ready);
+    }
+
+    private static boolean agrees(long offsetMillis) {
+        return Math.abs(offsetMillis) <= Instruction.ConfirmTime.TOLERANCE_MILLIS;
+    }
+
+    /** Takes the time from a correctly signed answer, unless the tracker runs on this machine. */
+    public void answered(Event.TrackerAnswered answer, long nowMillis) {
+        String own = answer.reply().seenHost();
+        if (IpAddress.parse(own).filter(IpAddress::isLoopback).isEmpty()
+                && !answer.tracker().contains("//" + own + ":")) {
+            isDeniedByTracker = !agrees(answer.reply().head().content().timeMillis() - nowMillis);
+            trustedMillis = isDeniedByTracker ? trustedMillis : nowMillis;
+        }
+    }
+
+    public void confirm(Instruction.ConfirmTime word, long nowMillis) {
+        if (word.timeMillis().isPresent()
+                ? agrees(word.timeMillis().getAsLong() - nowMillis)
+                : gapMillis(nowMillis) <= LENIENT_GAP_MILLIS) {
+            trustedMillis = nowMillis;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package org.kindling.peer.shell.disk.store;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Optional;
+import org.kindling.peer.core.voting.SigningHistory;
+import org.kindling.protocol.crypto.Hash;
+
+/**
+ * Evidence that a new validator key has never signed: a {@link SignerFile} of no network, which the first start
+ * replaces.
+ *
+ * <p>It names its directory as the file system does, and the time at which it was written. Rationale: a copy must not
+ * count, because the original may have been started since. It expires, because a copy may have been started instead.
+ */
+public final class FirstStartMark {
+    private static final String NO_NETWORK = "0";
+    private static final long WRITE_MILLIS_MAX = 10_000;
+
+    private FirstStartMark() {}
+
+    public static void write(Path file) throws IOException {
+        new SignerFile(NO_NETWORK, place(file), Long.toString(System.currentTimeMillis()), Optional.empty())
+                .write(file);
+    }
+
+    /** False also where the first start could not remove the mark. */
+    public static boolean isValid(Path file, long nowMillis) throws IOException {
+        Optional<SignerFile> mark = SignerFile.read(file)
+                .filter(record -> record.network().equals(NO_NETWORK)
+                        && record.directory().matches("[0-9]{1,18}"));
+        if (mark.isEmpty()
+                || !mark.get().node().equals(place(file))
+                || !Files.isWritable(file.toAbsolutePath().getParent())) {
+            return false;
+        }
+        long writtenMillis = Long.parseLong(mark.get().directory());
+        return Math.abs(arrival(file).toMillis() - writtenMillis) <= WRITE_MILLIS_MAX
+                && nowMillis - writtenMillis <= SigningHistory.FOUNDING_MILLIS;
+    }
+
+    private static String place(Path file) throws IOException {
+        Path directory = file.toAbsolutePath().resolveSibling(".").toRealPath();
+        Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
+        return Hash.sha256(String.valueOf(key == null ? directory : key).getBytes(StandardCharsets.UTF_8))
+                .hex();
+    }
+
+    /** The time stamp that no copy preserves. */
+    private static FileTime arrival(Path file) throws IOException {
+        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        return (FileTime) Files.getAttribute(file, isUnix ? "unix:ctime" : "creationTime");
+    }
+}

@@ -65,14 +65,14 @@ test('a second signer completes a transaction', async () => {
 });
 
 test('a proof leads through a change of validators and a recovery, also without WebCrypto', async context => {
-  const {bytes, fingerprint} = vector('proof');
+  const {bytes, fingerprint} = vector('proof-with-evidence');
   const proven = await verifyProof(bytes, fingerprint);
   assert.deepEqual([...proven.accounts.values()], [{balance: 2550, nonce: 3}]);
   assert.deepEqual(
     proven.transactions.map(each => each.cursor),
     ['2.1']
   );
-  assert.deepEqual(Object.keys(proven.trust.weights), [hex(key(5).publicKey)]);
+  assert.deepEqual(Object.keys(proven.trust.weights), [hex(key(6).publicKey)]);
   await assert.rejects(verifyProof(bytes, '0'.repeat(64)), {code: 'other-network'});
   await assert.rejects(verifyProof(bytes, fingerprint, {trust: {...proven.trust, slot: 1e6}}), {code: 'stale'});
 
@@ -108,7 +108,7 @@ test('signatures get the verdicts of the peers, with and without WebCrypto', asy
 });
 
 test('the header of the target is not final, and no step may be left out', async () => {
-  const {bytes, fingerprint} = vector('proof');
+  const {bytes, fingerprint} = vector('proof-with-evidence');
   const proof = decode('Proof', bytes);
   const changed = change => verifyProof(encode('Proof', {...proof, ...change}), fingerprint);
   await assert.rejects(changed({header: proof.finality.target, accounts: [], transactions: []}), {code: 'forged'});
@@ -117,8 +117,21 @@ test('the header of the target is not final, and no step may be left out', async
   }
 });
 
+test('an invitation without its join makes no administrator, and an entering validator needs the image', async () => {
+  const {bytes, fingerprint} = vector('proof-with-evidence');
+  const without = part => {
+    const proof = decode('Proof', bytes);
+    delete proof.steps.at(-1).recovered[part];
+    return verifyProof(encode('Proof', proof), fingerprint);
+  };
+  const refusal = {code: 'unproven-administrator', message: /make a new proof/};
+  await assert.rejects(verifyProof(vector('proof').bytes, fingerprint), refusal);
+  await assert.rejects(without('joins'), refusal);
+  await assert.rejects(without('finality'), {code: 'untrusted'});
+});
+
 test('a proof file with any bit flipped is refused', async () => {
-  const {bytes, fingerprint} = vector('proof');
+  const {bytes, fingerprint} = vector('proof-with-evidence');
   const file = encode('Proof', {...decode('Proof', bytes), accounts: []});
   await verifyProof(file, fingerprint);
   // Every byte, and every position in a byte.
@@ -131,7 +144,7 @@ test('a proof file with any bit flipped is refused', async () => {
 
 test('random changes of a proof are refused or read as they are written', () => {
   const random = seeded(Number(process.env.KINDLING_SEED ?? 44));
-  const {bytes} = vector('proof');
+  const {bytes} = vector('proof-with-evidence');
   for (let i = 0; i < Number(process.env.KINDLING_RUNS ?? 2000); i++) {
     const changed = [...bytes];
     changed.splice(random(changed.length), random(4), ...Array.from({length: random(4)}, () => random(256)));

@@ -143,7 +143,7 @@ public final class PeerRoutes {
 
     /** An encoded {@link org.kindling.protocol.proof.LedgerProof}. */
     public static final ApiRoute<Void, byte[]> PROOF = get(
-                    "/v1/proof", byte[].class, "accounts", "transactions", "since", "electorate")
+                    "/v1/proof", byte[].class, "accounts", "transactions", "since", "electorate", "with", "time")
             .answering("application/octet-stream");
 
     public static final ApiRoute<Void, NotarisationsAnswer> NOTARISATIONS =

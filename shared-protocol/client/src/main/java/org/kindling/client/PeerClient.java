@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.kindling.api.ApiRoute;
 import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.FinalitySummary;
@@ -69,6 +70,18 @@ public final class PeerClient extends RouteClient {
 
     public StatusAnswer status() throws IOException {
         return call(PeerRoutes.STATUS.at());
+    }
+
+    /** Calls {@link PeerRoutes#PROOF}; asks for evidence and tells the time, unless the peer is too old for that. */
+    public byte[] proof(ApiRoute.Target<Void, byte[]> target) throws IOException {
+        try {
+            return call(target.with("with", "evidence").with("time", System.currentTimeMillis()));
+        } catch (ProblemException refused) {
+            if (refused.status() != 400) {
+                throw refused;
+            }
+            return call(target);
+        }
     }
 
     public NetworkAnswer network() throws IOException {

@@ -84,7 +84,7 @@ public final class ProveCommand implements Runnable {
         List<Hash> ids = Stream.concat(Stream.of(id), known.transaction().flatMap(this::naming).stream())
                 .distinct()
                 .toList();
-        byte[] encoded = peer.query(client -> client.call(PeerRoutes.PROOF
+        byte[] encoded = peer.query(client -> client.proof(PeerRoutes.PROOF
                 .at()
                 .with("transactions", ids.stream().map(Hash::hex).collect(Collectors.joining(",")))));
         Hash fingerprint = checked(encoded, ids);
@@ -142,7 +142,11 @@ public final class ProveCommand implements Runnable {
         } catch (MalformedException | ProofRefused e) {
             throw new CommandFailed(
                     ExitCode.VERIFICATION_FAILED,
-                    "nothing was written, because a reader would find: " + e.getMessage(),
+                    "nothing was written, because a reader would find: " + e.getMessage()
+                            + (e instanceof ProofRefused refused
+                                            && refused.reason() == ProofRefused.Reason.UNPROVEN_ADMINISTRATOR
+                                    ? ". If this peer is up to date, the join was not final before the exclusion, and only a wallet with a new link ('kindling wallet link') can verify transactions"
+                                    : ""),
                     e);
         }
     }

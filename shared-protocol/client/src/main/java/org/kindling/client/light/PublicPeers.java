@@ -19,6 +19,7 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.membership.MembershipCodec;
@@ -34,6 +35,7 @@ final class PublicPeers {
 
     private final WalletLink link;
     private final KeyPair key;
+    private final PublicKey account;
     private final List<WalletUrl> urls;
     private final Map<WalletUrl, PeerClient> signedIn = new ConcurrentHashMap<>();
     private volatile int current;
@@ -42,9 +44,10 @@ final class PublicPeers {
         T on(PeerClient peer) throws IOException, ProofRefused, MalformedException;
     }
 
-    PublicPeers(WalletLink link, KeyPair key) {
+    PublicPeers(WalletLink link, KeyPair key, PublicKey account) {
         this.link = link;
         this.key = key;
+        this.account = account;
         this.urls = new CopyOnWriteArrayList<>(link.peers());
     }
 
@@ -95,14 +98,14 @@ final class PublicPeers {
         PeerClient peer = PeerClient.of(url.text());
         String challenge = peer.call(SessionRoutes.CHALLENGE.at()).challenge();
         if (!challenge.isEmpty()) {
-            Signature signature = key.sign(new SignIn(link.fingerprint(), url, challenge, key.publicKey()).digest());
+            Signature signature = key.sign(new SignIn(link.fingerprint(), url, challenge, account).digest());
             Optional<String> credential = link.invitation()
                     .map(invitation -> Base64.getEncoder()
                             .encodeToString(MembershipCodec.encode(invitation.credentialOf(key.publicKey()))));
             SessionRequest request = new SessionRequest(
                     url.text(),
                     challenge,
-                    key.publicKey(),
+                    account,
                     key.publicKey(),
                     signature.bytes().hex(),
                     credential);

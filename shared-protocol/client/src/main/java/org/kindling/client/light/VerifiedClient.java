@@ -22,6 +22,7 @@ import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -70,7 +71,16 @@ public final class VerifiedClient {
 
     /** @param wallet signs transactions, and signs in to a private network */
     public static VerifiedClient connect(WalletLink link, Wallet wallet) throws IOException {
-        PublicPeers peers = new PublicPeers(link, wallet.key());
+        return signIn(link, wallet, wallet.publicKey());
+    }
+
+    /** @param account the first key of the account for which the wallet signs, after a change of its keys */
+    public static VerifiedClient connect(WalletLink link, Wallet wallet, PublicKey account) throws IOException {
+        return signIn(link, wallet.signingFor(Address.of(account)), account);
+    }
+
+    private static VerifiedClient signIn(WalletLink link, Wallet wallet, PublicKey account) throws IOException {
+        PublicPeers peers = new PublicPeers(link, wallet.key(), account);
         Trust trust = peers.any(
                 PATIENCE,
                 peer -> link.trust(ProofCodec.decode(peer.call(
@@ -200,7 +210,7 @@ public final class VerifiedClient {
         if (!ids.isEmpty()) {
             target = target.with("transactions", ids.stream().map(Hash::hex).collect(Collectors.joining(",")));
         }
-        Trust.Proven proven = before.verify(ProofCodec.decode(peer.call(target)), SignatureRule.best());
+        Trust.Proven proven = before.verify(ProofCodec.decode(peer.proof(target)), SignatureRule.best());
         if (!proven.accounts().keySet().containsAll(accounts)) {
             throw new ProofRefused(ProofRefused.Reason.INCOMPLETE);
         }

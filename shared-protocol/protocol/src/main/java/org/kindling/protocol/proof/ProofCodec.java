@@ -81,6 +81,8 @@ public final class ProofCodec {
             RecoveredMessage.Builder out =
                     RecoveredMessage.newBuilder().setRecovery(LedgerCodec.toSchema(recovered.recovery()));
             recovered.appointments().forEach(appointment -> out.addAppointments(toSchema(appointment)));
+            recovered.joins().forEach(join -> out.addJoins(toSchema(join)));
+            out.setFinality(schema(recovered.finalityImage()));
             return StepMessage.newBuilder().setRecovered(out).build();
         }
         return StepMessage.newBuilder()
@@ -138,8 +140,18 @@ public final class ProofCodec {
         for (StepMessage step : in.getStepsList()) {
             steps.add(step(step));
         }
+        return new LedgerProof(
+                in.hasCharter() ? Optional.of(charter(in.getCharter())) : Optional.empty(),
+                steps,
+                in.hasFinality() ? Optional.of(certified(in.getFinality())) : Optional.empty(),
+                LedgerReader.header(in.getHeader()),
+                in.getAccountsList().stream().map(ProofCodec::path).toList(),
+                inclusions(in.getTransactionsList()));
+    }
+
+    private static List<Inclusion> inclusions(List<InclusionMessage> in) throws MalformedException {
         List<Inclusion> transactions = new ArrayList<>();
-        for (InclusionMessage each : in.getTransactionsList()) {
+        for (InclusionMessage each : in) {
             transactions.add(new Inclusion(
                     LedgerReader.body(each.getBody()),
                     each.getIndex(),
@@ -147,13 +159,7 @@ public final class ProofCodec {
                     LedgerReader.header(each.getHeader()),
                     hashes(each.getHistoryList())));
         }
-        return new LedgerProof(
-                in.hasCharter() ? Optional.of(charter(in.getCharter())) : Optional.empty(),
-                steps,
-                in.hasFinality() ? Optional.of(certified(in.getFinality())) : Optional.empty(),
-                LedgerReader.header(in.getHeader()),
-                in.getAccountsList().stream().map(ProofCodec::path).toList(),
-                transactions);
+        return transactions;
     }
 
     private static Charter charter(CharterMessage in) throws MalformedException {
@@ -174,7 +180,10 @@ public final class ProofCodec {
                                     MembershipCodec.credential(each.getJoin())));
         }
         return new ValidatorStep.Recovered(
-                LedgerReader.recovery(in.getRecovered().getRecovery()), appointments);
+                LedgerReader.recovery(in.getRecovered().getRecovery()),
+                appointments,
+                inclusions(in.getRecovered().getJoinsList()),
+                bytes(in.getRecovered().getFinality()));
     }
 
     private static AccountPath path(AccountPathMessage in) {

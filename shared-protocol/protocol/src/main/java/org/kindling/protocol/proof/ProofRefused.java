@@ -10,7 +10,9 @@ public final class ProofRefused extends Exception {
         FORGED("its hashes or signatures do not match, so it is damaged or forged"),
         UNTRUSTED("it is signed by validators that do not follow from the trusted ones"),
         STALE("it is too old"),
-        INCOMPLETE("it lacks what was asked for");
+        INCOMPLETE("it lacks what was asked for"),
+        UNPROVEN_ADMINISTRATOR(
+                "it does not show that the administrators who excluded a validator had joined the network, so it cannot be told from a forgery; ask a member to update Kindling and its peer, and to make a new proof with 'kindling prove'");
 
         private final String text;
 

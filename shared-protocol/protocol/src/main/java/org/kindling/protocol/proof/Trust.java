@@ -4,15 +4,13 @@ import static org.kindling.protocol.proof.ProofRefused.require;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Account;
@@ -25,7 +23,6 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.ledger.Voting;
-import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.proof.ProofRefused.Reason;
 
 /**
@@ -122,16 +119,24 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
                         .equals(proof.header().id()),
                 Reason.FORGED);
         Trust trust = this;
+        ValidatorStep.Certified anchor = null;
+        Reason untrusted = Reason.UNTRUSTED;
         for (ValidatorStep step : proof.steps()) {
-            trust = step instanceof ValidatorStep.Recovered recovered
-                    ? trust.after(recovered, rule)
-                    : trust.after((ValidatorStep.Certified) step, rule);
+            if (step instanceof ValidatorStep.Certified certified) {
+                anchor = trust.slot.isAfter(step.slot()) ? anchor : certified;
+                trust = trust.after(certified, rule, untrusted);
+            } else {
+                // An unproven recovery has no effect; the later certificates may not need it.
+                Optional<Trust> next = trust.after((ValidatorStep.Recovered) step, anchor, rule);
+                untrusted = next.isEmpty() ? Reason.UNPROVEN_ADMINISTRATOR : untrusted;
+                trust = next.orElse(trust);
+            }
         }
         require(!trust.slot.isAfter(finality.slot()), Reason.STALE);
-        return trust.after(finality, rule);
+        return trust.after(finality, rule, untrusted);
     }
 
-    private Trust after(ValidatorStep.Certified step, SignatureRule rule) throws ProofRefused {
+    private Trust after(ValidatorStep.Certified step, SignatureRule rule, Reason untrusted) throws ProofRefused {
         Certificate certificate = step.certificate();
         Vote.Content content = certificate.content();
         require(isOurs(content.network(), content.rulesId()), Reason.OTHER_NETWORK);
@@ -149,7 +154,7 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
         if (slot.isAfter(step.slot()) && !isSame) {
             return this;
         }
-        require(isSame || accepts(certificate), Reason.UNTRUSTED);
+        require(isSame || accepts(certificate), untrusted);
         return in(step);
     }
 
@@ -170,41 +175,36 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
         return new Trust(charter, theirs.root(), Optional.of(theirs.now()), slot.orLater(step.slot()));
     }
 
-    private Trust after(ValidatorStep.Recovered step, SignatureRule rule) throws ProofRefused {
-        Recovery recovery = step.recovery();
-        require(isOurs(recovery.content().network(), recovery.content().rulesId()), Reason.OTHER_NETWORK);
-        require(recovery.isTrulySigned(rule), Reason.FORGED);
-        Set<PublicKey> admins = new LinkedHashSet<>(charter.rules().membership().admins());
-        for (RoleDecision appointment : step.appointments()) {
-            require(
-                    appointment.network().equals(charter.network())
-                            && appointment.makesAdministrator()
-                            && appointment.isTrulySigned(rule),
-                    Reason.FORGED);
-            require(isApproved(appointment.approvals(), admins), Reason.UNTRUSTED);
-            admins.add(appointment.member());
+    /** Empty if the step lacks the join of an administrator. */
+    private Optional<Trust> after(
+            ValidatorStep.Recovered step, ValidatorStep.@Nullable Certified anchor, SignatureRule rule)
+            throws ProofRefused {
+        Recovery.Content content = step.recovery().content();
+        require(isOurs(content.network(), content.rulesId()), Reason.OTHER_NETWORK);
+        RecoveryCheck check = new RecoveryCheck(charter, step);
+        check.requireSigned(rule);
+        if (slot.isAfter(step.slot())) {
+            return Optional.of(this);
         }
-        require(
-                recovery.isEnoughFor(charter.rules().voting().operators()) || isApproved(recovery.approvals(), admins),
-                Reason.UNTRUSTED);
-        return slot.isAfter(step.slot()) ? this : without(step);
+        check.requireEvidenceOf(anchor);
+        require(check.isClaimed(), Reason.UNTRUSTED);
+        try {
+            return check.isProven() ? Optional.of(without(step)) : Optional.empty();
+        } catch (IllegalArgumentException | ArithmeticException noImage) {
+            throw new ProofRefused(Reason.FORGED);
+        }
     }
 
-    /** Trusts the validators that remain after a recovery, without a check. */
+    /** Trusts the validators that remain after the final changes and a recovery, without a check. */
     Trust without(ValidatorStep.Recovered step) {
-        Optional<Validators> remaining = validators.map(set -> Validators.of(set.keys().stream()
-                .filter(key -> !step.recovery().content().absent().contains(key))
-                .collect(Collectors.toMap(key -> key, set::weightOf))));
+        Optional<Validators> remaining = validators
+                .map(set -> step.finalityImage().isEmpty()
+                        ? set
+                        : PendingStakes.applied(set, step.finalityImage(), step.slot()))
+                .map(set -> Validators.of(set.keys().stream()
+                        .filter(key -> !step.recovery().content().absent().contains(key))
+                        .collect(Collectors.toMap(key -> key, set::weightOf))));
         return new Trust(charter, Hash.ZERO, remaining, slot.orLater(step.slot()));
-    }
-
-    private boolean isApproved(List<Recovery.Approval> approvals, Set<PublicKey> admins) {
-        MembershipRules rules = charter.rules().membership();
-        return rules.isOn()
-                && approvals.stream()
-                                .filter(approval -> admins.contains(approval.operator()))
-                                .count()
-                        >= rules.adminsNeeded();
     }
 
     private boolean isOurs(NetworkId network, int rulesId) {

@@ -1,6 +1,7 @@
 package org.kindling.protocol.proof;
 
 import java.util.List;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Recovery;
@@ -26,10 +27,19 @@ public sealed interface ValidatorStep {
      * Operators or administrators removed validators.
      *
      * @param appointments how administrators that are no founders got that role, oldest first
+     * @param joins of invited administrators, below the target of the certificate that made the named checkpoint final
+     * @param finalityImage of that target, which shows the validators that were entering or leaving; may be empty
      */
-    record Recovered(Recovery recovery, List<RoleDecision> appointments) implements ValidatorStep {
+    record Recovered(Recovery recovery, List<RoleDecision> appointments, List<Inclusion> joins, Bytes finalityImage)
+            implements ValidatorStep {
         public Recovered {
             appointments = List.copyOf(appointments);
+            joins = List.copyOf(joins);
+        }
+
+        /** A step without evidence from the ledger, which clients of every release can read. */
+        public Recovered(Recovery recovery, List<RoleDecision> appointments) {
+            this(recovery, appointments, List.of(), Bytes.EMPTY);
         }
 
         @Override

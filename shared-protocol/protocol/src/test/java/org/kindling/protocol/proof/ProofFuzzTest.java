@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Voting;
 
 /** Any input is refused, or is read as a value that is written in the same way. */
@@ -24,6 +29,28 @@ class ProofFuzzTest {
                     .verify(proof, SignatureRule.best());
         } catch (MalformedException | ProofRefused refused) {
             assertThat(refused.getMessage()).isNotBlank();
+        }
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void finalityImage(byte[] bytes) {
+        Validators before = ProofSamples.validators(1);
+        try {
+            assertThat(PendingStakes.applied(before, Bytes.of(bytes), Slot.of(10))
+                            .keys())
+                    .containsAll(before.keys());
+        } catch (IllegalArgumentException | ArithmeticException refused) {
+            assertThat(refused.getMessage()).isNotBlank();
+        }
+    }
+
+    @Test
+    void changedImagesAreReadOrRefused() {
+        Random random = new Random(1);
+        for (int run = 0; run < 2_000; run++) {
+            byte[] image = ProofSamples.image(10).toArray();
+            image[random.nextInt(image.length)] = (byte) random.nextInt();
+            finalityImage(random.nextBoolean() ? image : Arrays.copyOf(image, random.nextInt(image.length)));
         }
     }
 

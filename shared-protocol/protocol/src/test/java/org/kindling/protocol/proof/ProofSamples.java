@@ -1,10 +1,12 @@
 package org.kindling.protocol.proof;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Domain;
@@ -48,7 +50,7 @@ public final class ProofSamples {
     private static final int SLOT_MILLIS = 2_000;
 
     final Charter charter;
-    private final List<ValidatorStep> steps = new ArrayList<>();
+    final List<ValidatorStep> steps = new ArrayList<>();
     private long slot;
 
     ProofSamples(Voting.Stall stall) {
@@ -75,10 +77,16 @@ public final class ProofSamples {
                 .with(new Unit("€", 2)));
     }
 
-    /**
-     * With every kind of part: a change of validators, a recovery by two kinds of later administrators, both proofs.
-     */
+    /** With every kind of part: validator 6 is entering when a later administrator excludes all others. */
     public static LedgerProof everything() {
+        ProofSamples chain = new ProofSamples(Voting.Stall.WAIT);
+        chain.change(new int[] {1, 2, 3, 4}, new int[] {1, 2, 3, 5});
+        chain.recoverWithEvidence(/* joinedIn= */ 30, /* enteredIn= */ 30, 1, 2, 3, 5);
+        return chain.proof(Electorate.of(validators(6)), 6);
+    }
+
+    /** As release e06d6fb wrote it: nothing shows that the invited administrator has joined. */
+    public static LedgerProof withoutEvidence() {
         ProofSamples chain = new ProofSamples(Voting.Stall.WAIT);
         chain.change(new int[] {1, 2, 3, 4}, new int[] {1, 2, 3, 5});
         chain.recover(chain.appointments(), ADMIN + 2, 1, 2, 3);
@@ -102,7 +110,7 @@ public final class ProofSamples {
         return WalletLink.of(
                         chain.charter,
                         List.of(new WalletUrl("https://club.example"), new WalletUrl("http://[2001:db8::7]:8080")),
-                        everything().finality())
+                        withoutEvidence().finality())
                 .with(new Invitation(Samples.hash(20).bytes(), Samples.key(8).seed(), grant));
     }
 
@@ -122,25 +130,83 @@ public final class ProofSamples {
     }
 
     void recover(List<RoleDecision> appointments, int signer, int... absent) {
+        steps.add(new ValidatorStep.Recovered(recovery(signer, absent), appointments));
+    }
+
+    private Recovery recovery(int signer, int... absent) {
         Recovery.Content content = new Recovery.Content(
                 charter.network(),
                 1,
                 new Checkpoint(Slot.of(slot), Samples.hash(1)),
                 validators(absent).keys());
+        return new Recovery(content, List.of(content.sign(Samples.key(signer))));
+    }
+
+    /** The validators certify the next slot, with the invited administrator and validator 6, and are excluded. */
+    void recoverWithEvidence(long joinedIn, long enteredIn, int... validators) {
+        RoleDecision.Invited invited = (RoleDecision.Invited) appointments().get(0);
+        List<Transaction> join = List.of(new TransactionBody(
+                        charter.network(),
+                        1,
+                        invited.member(),
+                        0,
+                        Amount.ZERO,
+                        Height.of(1_000),
+                        new Payload.Join(invited.credential()))
+                .sign(Samples.key(ADMIN + 1)));
+        Block block = new Block(
+                new BlockHeader(Samples.header(1, join).fields().with(to -> {
+                    to.timeMillis = charter.rules().beginOf(Slot.of(joinedIn));
+                })),
+                join);
+        List<Hash> ids = List.of(Samples.hash(0), block.id());
+        Bytes image = image(enteredIn);
+        Electorate electorate = Electorate.of(validators(validators));
+        BlockHeader target =
+                new BlockHeader(target(block.id(), electorate).fields().with(to -> {
+                    to.height = Height.of(2);
+                    to.historyRoot = MountainRange.EMPTY
+                            .append(ids.get(0))
+                            .append(block.id())
+                            .root();
+                    to.ballot = new BlockHeader.Ballot(
+                            Samples.hash(2), electorate.root(), Hash.tagged(Domain.FINALITY, image.toArray()));
+                }));
+        steps.add(certified(target, electorate, validators));
         steps.add(new ValidatorStep.Recovered(
-                new Recovery(content, List.of(content.sign(Samples.key(signer)))), appointments));
+                recovery(ADMIN + 2, validators),
+                appointments(),
+                List.of(Inclusion.of(
+                        block, 0, MountainRange.inclusionProof(ids, 1).siblings())),
+                image));
+    }
+
+    /** The start of a finality image with one validator, in which the stake of validator 6 is pending. */
+    static Bytes image(long madeIn) {
+        return Bytes.wrap(ByteBuffer.allocate(208)
+                .put(new byte[96])
+                .putInt(1)
+                .put(new byte[56])
+                .putInt(1)
+                .putLong(madeIn)
+                .put(Samples.key(6).publicKey().toArray())
+                .putLong(WEIGHT)
+                .array());
+    }
+
+    RoleDecision promotion(int member, int admin) {
+        MemberChange.Content content = new MemberChange.Content(
+                charter.network(), Samples.key(member).publicKey(), Optional.of(MemberRole.ADMIN), 0);
+        return new RoleDecision.Promoted(new MemberChange(content, List.of(content.sign(Samples.key(admin)))));
     }
 
     /** The founder invites an administrator, which promotes another. */
     List<RoleDecision> appointments() {
         PublicKey invited = Samples.key(ADMIN + 1).publicKey();
-        MemberChange.Content promotion = new MemberChange.Content(
-                charter.network(), Samples.key(ADMIN + 2).publicKey(), Optional.of(MemberRole.ADMIN), 0);
         return List.of(
                 new RoleDecision.Invited(
                         invited, Credential.of(grant(MemberRole.ADMIN, ADMIN), Samples.key(8), invited)),
-                new RoleDecision.Promoted(
-                        new MemberChange(promotion, List.of(promotion.sign(Samples.key(ADMIN + 1))))));
+                promotion(ADMIN + 2, ADMIN + 1));
     }
 
     private Grant grant(MemberRole role, int admin) {
@@ -188,17 +254,23 @@ public final class ProofSamples {
     }
 
     private ValidatorStep.Certified certified(Hash source, Electorate electorate, int... signers) {
+        return certified(target(source, electorate), electorate, signers);
+    }
+
+    private static BlockHeader target(Hash source, Electorate electorate) {
+        return new BlockHeader(Samples.votingBlock().header().fields().with(to -> {
+            to.version = RuleSet.SECOND_VERSION;
+            to.parent = source;
+            to.ballot = new BlockHeader.Ballot(Samples.hash(2), electorate.root(), Samples.hash(3));
+        }));
+    }
+
+    private ValidatorStep.Certified certified(BlockHeader target, Electorate electorate, int... signers) {
         slot += 10;
-        BlockHeader target =
-                new BlockHeader(Samples.votingBlock().header().fields().with(to -> {
-                    to.version = RuleSet.SECOND_VERSION;
-                    to.parent = source;
-                    to.ballot = new BlockHeader.Ballot(Samples.hash(2), electorate.root(), Samples.hash(3));
-                }));
         Vote.Content content = new Vote.Content(
                 charter.network(),
                 1,
-                new Checkpoint(Slot.of(slot), source),
+                new Checkpoint(Slot.of(slot), target.parent()),
                 new Checkpoint(Slot.of(slot + 1), target.id()));
         return new ValidatorStep.Certified(
                 target,

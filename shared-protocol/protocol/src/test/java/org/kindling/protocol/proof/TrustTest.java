@@ -30,7 +30,7 @@ class TrustTest {
         assertThat(proven.transactions())
                 .singleElement()
                 .satisfies(found -> assertThat(found.body().nonce()).isEqualTo(1));
-        assertThat(proven.next().validators()).contains(ProofSamples.validators(5));
+        assertThat(proven.next().validators()).contains(ProofSamples.validators(6));
     }
 
     @Test
@@ -105,6 +105,57 @@ class TrustTest {
         chain.recover(chain.appointments(), 4, 1, 2, 3);
 
         assertRefused(chain.proof(Electorate.of(ProofSamples.validators(4)), 4), Reason.UNTRUSTED);
+    }
+
+    @Test
+    void anInvitationWithoutAJoinMakesNoAdministrator() {
+        chain.recover(chain.appointments(), ProofSamples.ADMIN + 1, 1, 2, 3);
+
+        assertRefused(chain.proof(Electorate.of(ProofSamples.validators(4)), 4), Reason.UNPROVEN_ADMINISTRATOR);
+        assertThatThrownBy(() -> verified(ProofSamples.withoutEvidence())).hasMessageContaining("kindling prove");
+    }
+
+    @Test
+    void aKeyThatAdministratorsHaveNamedNeedsNoEvidence() throws Exception {
+        chain.recover(List.of(chain.appointments().get(0), chain.promotion(9, ProofSamples.ADMIN)), 9, 1, 2, 3);
+
+        assertThat(verified(chain.proof(Electorate.of(ProofSamples.validators(4)), 4))
+                        .next()
+                        .validators())
+                .contains(ProofSamples.validators(4));
+    }
+
+    @Test
+    void anUnprovenRecoveryDoesNotSpoilAProofThatHoldsWithoutIt() throws Exception {
+        chain.recover(chain.appointments(), ProofSamples.ADMIN + 1, 4);
+        LedgerProof proof = chain.proof(Electorate.of(ProofSamples.validators(1, 2, 3)), 1, 2, 3);
+
+        assertThat(verified(proof.with(proof.charter(), chain.steps, proof.transactions()))
+                        .transactions())
+                .hasSize(1);
+    }
+
+    @Test
+    void refusesAJoinThatWasNotFinal() {
+        chain.recoverWithEvidence(/* joinedIn= */ 11, /* enteredIn= */ 10, 1, 2, 3, 4);
+
+        assertRefused(chain.proof(Electorate.of(ProofSamples.validators(6)), 6), Reason.FORGED);
+    }
+
+    @Test
+    void refusesAValidatorWhoseEntryWasNotFinal() {
+        chain.recoverWithEvidence(/* joinedIn= */ 10, /* enteredIn= */ 11, 1, 2, 3, 4);
+
+        assertRefused(chain.proof(Electorate.of(ProofSamples.validators(6)), 6), Reason.UNTRUSTED);
+    }
+
+    @Test
+    void refusesEvidenceThatTheTrustedValidatorsHaveNotCertified() {
+        chain.recoverWithEvidence(/* joinedIn= */ 10, /* enteredIn= */ 10, 1);
+        LedgerProof proof = chain.proof(Electorate.of(ProofSamples.validators(6)), 6);
+
+        assertRefused(proof, Reason.UNTRUSTED);
+        assertRefused(proof.with(proof.charter(), chain.steps.subList(1, 2), List.of()), Reason.UNTRUSTED);
     }
 
     @Test

@@ -48,6 +48,7 @@ final class SampleValues {
         all.addAll(messages());
         all.addAll(signals());
         all.add(proof());
+        all.add(proofWithEvidence());
         return all;
     }
 
@@ -276,8 +277,18 @@ final class SampleValues {
                 bytes -> IdentityCodec.encode(IdentityReader.capsuleFile(bytes)));
     }
 
-    private static EncodedValue proof() {
+    private static EncodedValue proofWithEvidence() {
         LedgerProof proof = ProofSamples.everything();
+        return new EncodedValue(
+                        "proof-with-evidence",
+                        "proof.proto ProofMessage: a recovery with the join of an administrator and an entering validator",
+                        ProofCodec.encode(proof),
+                        bytes -> ProofCodec.encode(ProofCodec.decode(bytes)))
+                .with("fingerprint", proof.charter().orElseThrow().fingerprint().hex());
+    }
+
+    private static EncodedValue proof() {
+        LedgerProof proof = ProofSamples.withoutEvidence();
         return new EncodedValue(
                         "proof",
                         "proof.proto ProofMessage: an account and a payment, after a change of validators and a recovery",

@@ -36,6 +36,12 @@ export function compareCursors(a, b) {
   return height - otherHeight || index - otherIndex;
 }
 
+/**
+ * The time lets a validator that was off make blocks again.
+ * @param {Record<string, string>} query
+ */
+const proofPath = query => `/v1/proof?${new URLSearchParams({...query, with: 'evidence', time: String(Date.now())})}`;
+
 export class Client {
   #options;
   #trust;
@@ -70,7 +76,7 @@ export class Client {
     const peers = new Peers(link.peers, {...all, fingerprint});
     const known = {trust: link.electorate && {electorate: hex(link.electorate), slot: link.slot}};
     const {charter, trust} = await peers.any(
-      async peer => verifyProof(await peer.bytes(`/v1/proof?since=${link.slot}`), fingerprint, known),
+      async peer => verifyProof(await peer.bytes(proofPath({since: link.slot})), fingerprint, known),
       options.patienceMillis ?? PATIENCE_MILLIS
     );
     checkPeriod(charter, link.slot);
@@ -132,13 +138,13 @@ export class Client {
     const {charter} = this;
     const trust = this.#trust;
     const idle = entries.idleMillis();
-    const query = new URLSearchParams({
+    const path = proofPath({
       since: String(trust.slot),
       electorate: trust.electorate,
       accounts: [...addresses, idle].map(address => this.addressText(address)).join(),
       ...(ids.length && {transactions: ids.join()})
     });
-    const proven = await verifyProof(await peer.bytes(`/v1/proof?${query}`), this.fingerprint, {charter, trust});
+    const proven = await verifyProof(await peer.bytes(path), this.fingerprint, {charter, trust});
     check(
       [...addresses, idle].every(address => proven.accounts.has(hex(address))),
       'incomplete',

@@ -3,7 +3,7 @@ import {bigEndian, equal, hex, sha256, tagged} from './bytes.js';
 import {decode, encode} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {transactionId} from './messages.js';
-import {afterCertificate, afterRecovery, blockId, checkTrue, trustInFounders} from './validators.js';
+import {afterCertificate, afterRecovery, blockId, checkTrue, checkTrusted, trustInFounders} from './validators.js';
 
 /** @typedef {import('./codec.js').Message} Message */
 /** @typedef {import('./validators.js').Trust} Trust */
@@ -89,6 +89,21 @@ function transactionBelow(charter, last, {body, index, siblings, header, history
   return {id: hex(id), cursor: `${header.height}.${index}`, timeMillis: header.timeMillis, body};
 }
 
+/**
+ * Checks the evidence of a recovery against the latest certificate that trusted validators have signed.
+ * @type {(charter: Message, anchor: Message | undefined, step: Message) => void}
+ */
+function checkEvidence(charter, anchor, {recovery, joins, finality}) {
+  if (!joins.length && !finality) return;
+  const {slot} = recovery.content.lastFinal;
+  checkTrusted(anchor && anchor.certificate.content.source.slot === slot);
+  checkTrue(!finality || equal(tagged('finality', finality), anchor.target.ballot.finality));
+  for (const join of joins) {
+    // The ancestors of the target are final up to the slot of the source.
+    checkTrue(transactionBelow(charter, anchor.target, join).timeMillis < slotMillis(charter, slot + 1));
+  }
+}
+
 /** @type {(charter: Message, trust: Trust, proof: Message) => Promise<Trust>} */
 async function followed(charter, trust, {steps, finality, header}) {
   if (!charter.rules.voting) {
@@ -97,11 +112,22 @@ async function followed(charter, trust, {steps, finality, header}) {
   }
   const {source} = finality.certificate.content;
   checkTrue(equal(source.block, blockId(header)));
+  let anchor;
+  let lacksJoin = false;
   for (const {certified, recovered} of steps) {
-    trust = await (certified ? afterCertificate(charter, trust, certified) : afterRecovery(charter, trust, recovered));
+    if (certified) {
+      if (certified.certificate.content.source.slot >= trust.slot) anchor = certified;
+      trust = await afterCertificate(charter, trust, certified, lacksJoin);
+    } else {
+      if (recovered.recovery.content.lastFinal.slot >= trust.slot) checkEvidence(charter, anchor, recovered);
+      // An unproven recovery has no effect; the later certificates may not need it.
+      const next = await afterRecovery(charter, trust, recovered);
+      lacksJoin ||= !next;
+      trust = next ?? trust;
+    }
   }
   check(source.slot >= trust.slot, 'stale', 'The proof is older than one that was verified before.');
-  return afterCertificate(charter, trust, finality);
+  return afterCertificate(charter, trust, finality, lacksJoin);
 }
 
 /**

@@ -55,7 +55,7 @@ export const SCHEMA = {
     6 accounts AccountPath*, 7 transactions Inclusion*`,
   Step: '1 certified Certified, 2 recovered Recovered',
   Certified: '1 target Header, 2 certificate Certificate',
-  Recovered: '1 recovery Recovery, 2 appointments Appointment*',
+  Recovered: '1 recovery Recovery, 2 appointments Appointment*, 3 joins Inclusion*, 4 finality bytes',
   Appointment: '1 change MemberChange, 2 member 32, 3 join Credential',
   AccountPath: '1 address 20, 2 siblings 32*, 3 end Leaf',
   Leaf: '1 address 20, 2 balance uint, 3 nonce uint',

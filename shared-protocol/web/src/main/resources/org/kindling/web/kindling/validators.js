@@ -15,13 +15,14 @@ import {changeDigest, grantDigest, useDigest} from './messages.js';
 
 const LEAK = 1;
 const ADMIN = 3;
+const IMAGE_BYTES = {start: 96, validator: 56, change: 48};
 
 /** @type {(holds: unknown) => asserts holds} */
 export const checkTrue = holds =>
   check(holds, 'forged', 'The hashes or signatures of the proof do not match: it is damaged or forged.');
 
-/** @param {unknown} holds */
-const checkTrusted = holds =>
+/** @type {(holds: unknown) => asserts holds} */
+export const checkTrusted = holds =>
   check(holds, 'untrusted', 'The proof is signed by validators that do not follow from the trusted ones.');
 
 /** @param {Message} header */
@@ -74,8 +75,8 @@ export async function signersOf({content, now, before, signers, signatures}) {
 const checkNetwork = (charter, {network, branch}) =>
   checkTrue(equal(network, charter.network) && branch === charter.rules.branch);
 
-/** @type {(charter: Message, trust: Trust, step: Message) => Promise<Trust>} */
-export async function afterCertificate(charter, trust, {target, certificate}) {
+/** @type {(charter: Message, trust: Trust, step: Message, lacksJoin: boolean) => Promise<Trust>} */
+export async function afterCertificate(charter, trust, {target, certificate}, lacksJoin) {
   const {content, now, before} = certificate;
   const {checkpointSlots, stall} = charter.rules.voting;
   const electorate = electorateRoot(now, before.length ? before : now);
@@ -85,37 +86,87 @@ export async function afterCertificate(charter, trust, {target, certificate}) {
   const signers = await signersOf(certificate);
   if (electorate !== trust.electorate) {
     if (content.source.slot < trust.slot) return trust;
-    checkTrusted(holdMoreThan(signers, trust.weights ?? {}, stall === LEAK ? 1n : 2n));
+    const isTrusted = holdMoreThan(signers, trust.weights ?? {}, stall === LEAK ? 1n : 2n);
+    check(
+      isTrusted || !lacksJoin,
+      'unproven-administrator',
+      'The proof does not show that the administrators who excluded a validator had joined the network, so it cannot' +
+        ' be told from a forgery. Ask a member to update Kindling and its peer, and to make a new proof or link.'
+    );
+    checkTrusted(isTrusted);
   }
   return {electorate, weights: weightsOf(now), slot: Math.max(trust.slot, content.source.slot)};
 }
 
-/** @type {(charter: Message, trust: Trust, step: Message) => Promise<Trust>} */
-export async function afterRecovery(charter, trust, {recovery: {content, approvals}, appointments}) {
-  const {
-    membership,
-    voting: {operators}
-  } = charter.rules;
+/** @type {(charter: Message, decision: Message) => boolean} */
+const appoints = (charter, {content}) => equal(content.network, charter.network) && content.role >= ADMIN;
+
+/**
+ * Whether operators have signed a recovery, or administrators: founders, keys with a join, and those of these
+ * appointments.
+ * @type {(charter: Message, step: Message, appointments: Message[]) => boolean}
+ */
+function isApproved({rules: {membership, voting}}, {recovery: {approvals}, joins}, appointments) {
   /** @type {(given: Message[], keys: Uint8Array[], needed: number) => boolean} */
   const suffice = (given, keys, needed) =>
     given.filter(each => keys.some(key => equal(key, each.operator))).length >= needed;
+  if (voting.operators && suffice(approvals, voting.operators.keys, voting.operators.needed)) return true;
+  if (!membership) return false;
+  const admins = [...membership.admins, ...joins.map((/** @type {Message} */ join) => join.body.sender)];
+  for (const {change, member, join} of appointments) {
+    if (suffice((change ?? join.grant).approvals, admins, membership.needed)) {
+      admins.push(change ? change.content.member : member);
+    }
+  }
+  return suffice(approvals, admins, membership.needed);
+}
+
+/**
+ * The pending changes of stakes that were made up to a slot, from the image of a finality state.
+ * @type {(image: Uint8Array, slot: number) => Record<string, number>}
+ */
+function pendingStakes(image, slot) {
+  const view = new DataView(image.buffer, image.byteOffset, image.length);
+  /** @type {(start: number, elementBytes: number) => number} */
+  const endOfList = (start, elementBytes) => {
+    checkTrue(start + 4 <= image.length);
+    return start + 4 + view.getUint32(start) * elementBytes;
+  };
+  const changes = endOfList(IMAGE_BYTES.start, IMAGE_BYTES.validator);
+  const end = endOfList(changes, IMAGE_BYTES.change);
+  checkTrue(end <= image.length);
+  /** @type {Record<string, number>} */
+  const stakes = {};
+  for (let at = changes + 4; at < end; at += IMAGE_BYTES.change) {
+    const key = hex(image.subarray(at + 8, at + 40));
+    if (view.getBigUint64(at) <= slot) stakes[key] = Number(view.getBigUint64(at + 40));
+  }
+  return stakes;
+}
+
+/**
+ * Gives nothing if the step lacks the join of an administrator. The caller checks that its evidence is of the ledger.
+ * @type {(charter: Message, trust: Trust, step: Message) => Promise<Trust | undefined>}
+ */
+export async function afterRecovery(charter, trust, step) {
+  const {content, approvals} = step.recovery;
+  const {slot} = content.lastFinal;
   checkNetwork(charter, content);
   checkTrue(await areSigned(approvals, tagged('recovery', encode('RecoveryContent', content))));
-  const admins = [...(membership?.admins ?? [])];
-  for (const {change, member, join} of appointments) {
+  for (const {change, member, join} of step.appointments) {
     const decision = change ?? join.grant;
-    checkTrue(equal(decision.content.network, charter.network) && decision.content.role >= ADMIN);
+    checkTrue(appoints(charter, decision));
     checkTrue(await areSigned(decision.approvals, (change ? changeDigest : grantDigest)(decision.content)));
     checkTrue(change || (await isSigned(decision.content.invitation, useDigest(decision.content, member), join.use)));
-    checkTrusted(membership && suffice(decision.approvals, admins, membership.needed));
-    admins.push(change ? change.content.member : member);
   }
-  checkTrusted(
-    (operators && suffice(approvals, operators.keys, operators.needed)) ||
-      (membership && suffice(approvals, admins, membership.needed))
-  );
-  if (content.lastFinal.slot < trust.slot) return trust;
+  if (slot < trust.slot) return trust;
+  for (const {body} of step.joins) checkTrue(body.join && appoints(charter, body.join.grant));
+  checkTrusted(isApproved(charter, step, step.appointments));
+  // An invitation names no key, so its holder can sign for any number of them.
+  const promotions = step.appointments.filter((/** @type {Message} */ each) => each.change);
+  if (!isApproved(charter, step, promotions)) return undefined;
   const absent = content.absent.map(hex);
-  const weights = Object.fromEntries(Object.entries(trust.weights ?? {}).filter(([key]) => !absent.includes(key)));
-  return {electorate: '0'.repeat(64), weights, slot: content.lastFinal.slot};
+  const decided = {...trust.weights, ...(step.finality && pendingStakes(step.finality, slot))};
+  const weights = Object.fromEntries(Object.entries(decided).filter(([key]) => !absent.includes(key)));
+  return {electorate: '0'.repeat(64), weights, slot};
 }

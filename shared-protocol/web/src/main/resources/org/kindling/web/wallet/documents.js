@@ -31,7 +31,8 @@ export function receiptScreen(wallet, {id, body, timeMillis}, name = id.slice(0,
     download(
       `${name}.proof`,
       await wallet.client.ask(async peer => {
-        const bytes = await peer.bytes(`/v1/proof?transactions=${encodeURIComponent(id)}`);
+        const query = new URLSearchParams({transactions: id, with: 'evidence', time: String(Date.now())});
+        const bytes = await peer.bytes(`/v1/proof?${query}`);
         const {transactions} = await verifyProof(bytes, wallet.fingerprint);
         check(
           transactions.length === 1 && transactions[0].id === id,

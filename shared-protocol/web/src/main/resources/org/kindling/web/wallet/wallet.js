@@ -147,7 +147,8 @@ export class Wallet {
         this.failure = error;
       }
       if (this.#stop.signal.aborted) return;
-      if (this.failure instanceof KindlingError && ['expired', 'untrusted'].includes(this.failure.code)) {
+      const needsLink = ['expired', 'untrusted', 'unproven-administrator'];
+      if (this.failure instanceof KindlingError && needsLink.includes(this.failure.code)) {
         this.store({needsLink: true});
       }
       this.#onChange();

@@ -2,12 +2,17 @@ package org.kindling.peer.core.chain;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;
@@ -36,6 +41,7 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.proof.Inclusion;
 import org.kindling.protocol.proof.RoleDecision;
 import org.kindling.protocol.proof.ValidatorStep;
 
@@ -51,6 +57,7 @@ public final class ValidatorHistory {
     private final NetworkSpec spec;
     private final LedgerTransition transition;
     private final Position position;
+    private final Earlier earlier;
 
     /**
      * @param certified the root of the electorate of the last step
@@ -61,10 +68,34 @@ public final class ValidatorHistory {
     /** The history with one more block, and the steps in that block. */
     public record Advance(ValidatorHistory history, List<ValidatorStep> steps) {}
 
+    /**
+     * Where a second replay can start and end.
+     *
+     * @param atFinal at a final block
+     * @param candidate replaces it once it is final
+     * @param finalising the latest block that made a checkpoint final, if this replay has seen it
+     */
+    private record Earlier(Position atFinal, Position candidate, Optional<Hash> finalising) {}
+
+    /** The certificate that made the last checkpoint final, and the state after its target. */
+    private record Anchor(ValidatorStep.Certified step, BranchFinality votes) {}
+
+    /**
+     * The chain below a block; read only when the validators have changed.
+     *
+     * @param paths the siblings of the block at the first height in the history of the block at the second
+     */
+    public record Past(Function<Hash, Optional<Block>> blocks, BiFunction<Height, Height, List<Hash>> paths) {}
+
     private ValidatorHistory(NetworkSpec spec, LedgerTransition transition, Position position) {
+        this(spec, transition, position, new Earlier(position, position, Optional.empty()));
+    }
+
+    private ValidatorHistory(NetworkSpec spec, LedgerTransition transition, Position position, Earlier earlier) {
         this.spec = spec;
         this.transition = transition;
         this.position = position;
+        this.earlier = earlier;
     }
 
     /** @param spec of a network with validators */
@@ -81,70 +112,176 @@ public final class ValidatorHistory {
         return position.height();
     }
 
-    /** Whether the last block of an earlier history of the same chain is final here. */
-    public boolean finalises(ValidatorHistory earlier) {
-        return !earlier.votes().slot().isAfter(votes().finalised().slot());
+    /** This history at a recent final block, from which every branch continues. */
+    public ValidatorHistory atFinal() {
+        return new ValidatorHistory(spec, transition, earlier.atFinal());
     }
 
     private BranchFinality votes() {
         return position.state().votes();
     }
 
-    /**
-     * @param blocks finds earlier blocks by id; used only when the validators have changed
-     * @return empty if the block does not follow by the rules
-     */
-    public Optional<Advance> after(Block block, Function<Hash, Optional<Block>> blocks) {
-        if (!spec.slotAt(block.header().timeMillis()).isAfter(votes().slot())) {
+    /** Empty if the block does not follow by the rules. */
+    public Optional<Advance> after(Block block, Past past) {
+        if (!slotOf(block).isAfter(votes().slot())) {
             return Optional.empty();
         }
         return transition.followValidators(position.state(), block).map(state -> {
-            List<ValidatorStep> steps = new ArrayList<>();
-            Optional<ValidatorStep.Certified> certified =
-                    certified(state.votes().finalised(), block, blocks);
-            certified.ifPresent(steps::add);
-            Hash root =
-                    certified.map(step -> step.target().ballot().electorate()).orElse(position.certified());
-            for (Transaction transaction : block.transactions()) {
-                if (transaction.body().payload() instanceof Payload.GoOn goOn
-                        && tookEffect(goOn.recovery(), state.votes())) {
-                    steps.add(new ValidatorStep.Recovered(goOn.recovery(), appointments(goOn.recovery(), blocks)));
-                    root = Hash.ZERO;
+            List<ValidatorStep> steps = new ArrayList<>(recoveries(block, state.votes(), past));
+            Hash root = steps.isEmpty() ? position.certified() : Hash.ZERO;
+            for (Vote.Content link : finalisingLinks(block, state.votes())) {
+                if (!votes().votersAt(link.target().slot()).root().equals(root)) {
+                    Optional<ValidatorStep.Certified> first = certified(link, votes(), block, past);
+                    first.ifPresent(steps::add);
+                    root = first.map(step -> step.target().ballot().electorate())
+                            .orElse(root);
                 }
             }
             List<Hash> appointing = appointments(block).findAny().isEmpty()
                     ? position.appointing()
                     : Stream.concat(position.appointing().stream(), Stream.of(block.id()))
                             .toList();
-            return new Advance(
-                    new ValidatorHistory(spec, transition, new Position(block.height(), state, root, appointing)),
-                    steps);
+            return new Advance(at(new Position(block.height(), state, root, appointing), block.id()), steps);
         });
     }
 
-    /** The certificate that this block completes, if it is the first one of its electorate. */
+    private ValidatorHistory at(Position next, Hash block) {
+        Checkpoint finalised = next.state().votes().finalised();
+        Optional<Hash> finalising = finalised.equals(votes().finalised()) ? earlier.finalising() : Optional.of(block);
+        Earlier moved = earlier.candidate().state().votes().slot().isAfter(finalised.slot())
+                ? new Earlier(earlier.atFinal(), earlier.candidate(), finalising)
+                : new Earlier(earlier.candidate(), next, finalising);
+        return new ValidatorHistory(spec, transition, next, moved);
+    }
+
+    /** The links by which the votes of this block may have made checkpoints final, oldest first. */
+    private List<Vote.Content> finalisingLinks(Block block, BranchFinality after) {
+        return links(block)
+                .filter(link -> link.source().slot().isAfter(votes().finalised().slot())
+                        && !link.source().slot().isAfter(after.finalised().slot()))
+                .sorted(Comparator.comparing(link -> link.source().slot()))
+                .toList();
+    }
+
+    private Stream<Vote.Content> links(Block block) {
+        return block.votes().cast().stream()
+                .map(Vote::content)
+                .filter(link -> link.source()
+                        .slot()
+                        .plus(spec.voting().checkpointSlots())
+                        .equals(link.target().slot()))
+                .distinct();
+    }
+
+    /** The certificate of the votes for a link up to this block, if they are enough. */
     private Optional<ValidatorStep.Certified> certified(
-            Checkpoint source, Block block, Function<Hash, Optional<Block>> blocks) {
-        if (source.equals(votes().finalised())) {
-            return Optional.empty();
-        }
-        Slot target = source.slot().plus(spec.voting().checkpointSlots());
-        Electorate electorate = votes().votersAt(target);
-        if (electorate.root().equals(position.certified())) {
-            return Optional.empty();
-        }
+            Vote.Content link, BranchFinality before, Block block, Past past) {
+        Electorate electorate = before.votersAt(link.target().slot());
         List<Vote> cast = new ArrayList<>();
         Optional<Block> at = Optional.of(block);
-        while (at.isPresent() && spec.slotAt(at.get().header().timeMillis()).isAfter(target)) {
+        while (at.isPresent() && slotOf(at.get()).isAfter(link.target().slot())) {
             at.get().votes().cast().stream()
-                    .filter(vote ->
-                            vote.source().equals(source) && vote.target().slot().equals(target))
+                    .filter(vote -> vote.content().equals(link))
                     .forEach(cast::add);
-            at = blocks.apply(at.get().header().parent());
+            at = past.blocks().apply(at.get().header().parent());
         }
-        return at.map(found -> new ValidatorStep.Certified(
-                        found.header(), Certificate.of(cast.get(0).content(), electorate, cast)))
+        return at.filter(any -> electorate.isSupermajority(
+                        cast.stream().map(Vote::validator).toList()))
+                .map(found -> new ValidatorStep.Certified(found.header(), Certificate.of(link, electorate, cast)))
                 .filter(step -> step.certificate().fitsAMessage());
+    }
+
+    private Slot slotOf(Block block) {
+        return spec.slotAt(block.header().timeMillis());
+    }
+
+    /** The first recovery of a stall follows the anchor of its evidence. */
+    private List<ValidatorStep> recoveries(Block block, BranchFinality after, Past past) {
+        List<Recovery> effective = block.transactions().stream()
+                .flatMap(transaction -> transaction.body().payload() instanceof Payload.GoOn goOn
+                        ? Stream.of(goOn.recovery())
+                        : Stream.empty())
+                .filter(recovery -> tookEffect(recovery, after))
+                .toList();
+        Optional<Anchor> anchor = effective.isEmpty() ? Optional.empty() : anchor(block, past);
+        List<Inclusion> joins = anchor.map(found -> joins(found.step(), past)).orElse(List.of());
+        List<ValidatorStep> steps = new ArrayList<>();
+        for (Recovery recovery : effective) {
+            Optional<Anchor> first = anchor.filter(
+                    any -> steps.isEmpty() && !position.certified().equals(Hash.ZERO));
+            first.map(Anchor::step).ifPresent(steps::add);
+            // Under version 1 of the rules a header does not commit to the image.
+            Bytes image = first.filter(found -> found.votes().isChanging()
+                            && !found.step().target().ballot().finality().equals(Hash.ZERO))
+                    .map(found -> found.votes().image())
+                    .orElse(Bytes.EMPTY);
+            steps.add(new ValidatorStep.Recovered(recovery, appointments(recovery, past.blocks()), joins, image));
+        }
+        return steps;
+    }
+
+    /** Replays the blocks around the last final one. Rationale: recoveries are too rare to keep states for them. */
+    private Optional<Anchor> anchor(Block child, Past past) {
+        Checkpoint last = votes().finalised();
+        // The votes that made the kept position final may have been on an abandoned branch.
+        Position start = earlier.atFinal().state().votes().slot().isAfter(last.slot())
+                ? atGenesis(spec).position
+                : earlier.atFinal();
+        Deque<Hash> ids = new ArrayDeque<>();
+        Optional<Block> at =
+                past.blocks().apply(earlier.finalising().orElse(child.header().parent()));
+        while (last.slot().isAfter(Slot.GENESIS)
+                && at.isPresent()
+                && at.get().height().isAbove(start.height())) {
+            ids.addFirst(at.get().id());
+            at = past.blocks().apply(at.get().header().parent());
+        }
+        LedgerState state = start.state();
+        BranchFinality atTarget = state.votes();
+        for (Hash id : ids) {
+            LedgerState before = state;
+            Optional<Block> block = past.blocks().apply(id);
+            Optional<LedgerState> after = block.flatMap(read -> transition.followValidators(before, read));
+            if (after.isEmpty()) {
+                break;
+            }
+            state = after.get();
+            if (state.votes().finalised().equals(last)) {
+                BranchFinality votes = atTarget;
+                return links(block.get())
+                        .filter(link -> link.source().equals(last))
+                        .findFirst()
+                        .flatMap(link -> certified(link, before.votes(), block.get(), past))
+                        .map(step -> new Anchor(step, votes));
+            }
+            if (!state.votes().slot().isAfter(last.slot().plus(spec.voting().checkpointSlots()))) {
+                atTarget = state.votes();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The joins of administrators that this certificate makes final. */
+    private List<Inclusion> joins(ValidatorStep.Certified anchor, Past past) {
+        Height top = anchor.target().height();
+        return position.appointing().stream()
+                .flatMap(id -> past.blocks().apply(id).stream())
+                .filter(block -> !slotOf(block).isAfter(anchor.slot()))
+                .flatMap(block -> IntStream.range(0, block.transactions().size())
+                        .filter(index ->
+                                isJoinOfAdministrator(block.transactions().get(index)))
+                        .mapToObj(index -> Inclusion.of(
+                                block,
+                                index,
+                                top.isAbove(block.height()) ? past.paths().apply(block.height(), top) : List.of())))
+                .limit(APPOINTMENTS_MAX)
+                .toList();
+    }
+
+    private static boolean isJoinOfAdministrator(Transaction transaction) {
+        return RoleDecision.in(transaction.body())
+                .filter(decision -> decision instanceof RoleDecision.Invited && decision.makesAdministrator())
+                .isPresent();
     }
 
     private boolean tookEffect(Recovery recovery, BranchFinality after) {
@@ -155,7 +292,8 @@ public final class ValidatorHistory {
                 && recovery.content().network().equals(spec.id())
                 && recovery.content().rulesId() == spec.rulesId()
                 && recovery.content().lastFinal().equals(votes().finalised())
-                && recovery.content().absent().stream().anyMatch(key -> votes().mayVote(key) && !after.mayVote(key));
+                && recovery.content().absent().stream().noneMatch(after::mayVote)
+                && !after.voters().equals(votes().voters());
     }
 
     private long administrators(Recovery recovery) {
@@ -165,7 +303,7 @@ public final class ValidatorHistory {
                 .count();
     }
 
-    /** The first appointment of each administrator; none if founders have signed. */
+    /** The join and the first promotion of each administrator; none if founders have signed. */
     private List<RoleDecision> appointments(Recovery recovery, Function<Hash, Optional<Block>> blocks) {
         Set<PublicKey> known = new LinkedHashSet<>(spec.membership().admins());
         if (recovery.approvals().stream().allMatch(approval -> known.contains(approval.operator()))) {
@@ -176,7 +314,8 @@ public final class ValidatorHistory {
             for (RoleDecision appointment : blocks.apply(id).stream()
                     .flatMap(ValidatorHistory::appointments)
                     .toList()) {
-                if (first.size() < APPOINTMENTS_MAX && known.add(appointment.member())) {
+                if (first.size() < APPOINTMENTS_MAX
+                        && (appointment instanceof RoleDecision.Invited || known.add(appointment.member()))) {
                     first.add(appointment);
                 }
             }

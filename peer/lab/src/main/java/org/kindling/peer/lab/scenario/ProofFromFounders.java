@@ -5,15 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.ValidatorHistory;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.ProofRequest;
 import org.kindling.protocol.proof.StepSelection;
 import org.kindling.protocol.proof.Trust;
 import org.kindling.protocol.proof.ValidatorStep;
@@ -24,42 +27,59 @@ public final class ProofFromFounders {
 
     /** What is wrong; empty also if the peer lacks old blocks or a certificate. */
     public static Optional<String> fault(PeerView view) {
-        Optional<LedgerProof> latest =
-                view.prove(List.of(Address.of(view.ownValidator().key())));
-        if (latest.flatMap(LedgerProof::finality).isEmpty() || view.history().hasGap()) {
+        Trust founders = Trust.inFounders(Charter.of(view.spec()));
+        try {
+            Optional<LedgerProof> proof = answer(view, founders);
+            if (proof.isPresent()) {
+                founders.verify(proof.get(), SignatureRule.best());
+            }
             return Optional.empty();
+        } catch (ProofRefused e) {
+            // If two thirds of the weight leak, a client must not follow.
+            boolean mayRefuse = e.reason() == ProofRefused.Reason.UNTRUSTED
+                    && view.spec().voting().stall() == Voting.Stall.LEAK;
+            return mayRefuse ? Optional.empty() : Optional.ofNullable(e.getMessage());
         }
+    }
+
+    /** What a peer answers a client with this trust. */
+    public static Optional<LedgerProof> answer(PeerView view, Trust trust) {
+        return answer(view, ProofRequest.of(trust));
+    }
+
+    /** The proof of the peer's own account, with the charter; empty if it lacks old blocks or a certificate. */
+    public static Optional<LedgerProof> answer(PeerView view, ProofRequest request) {
+        Charter charter = Charter.of(view.spec());
+        return view.prove(List.of(Address.of(view.ownValidator().key())))
+                .filter(latest ->
+                        latest.finality().isPresent() && !view.history().hasGap())
+                .flatMap(latest -> steps(view)
+                        .map(steps -> StepSelection.of(
+                                charter, request, steps, latest.finality().orElseThrow()))
+                        .map(chosen -> latest.with(Optional.of(charter), chosen, List.of())));
+    }
+
+    /** All steps of the best chain, as the index of a peer stores them; empty if a block is missing. */
+    public static Optional<List<ValidatorStep>> steps(PeerView view) {
         List<ValidatorStep> steps = new ArrayList<>();
+        List<Hash> ids = new ArrayList<>();
+        ValidatorHistory.Past past = new ValidatorHistory.Past(
+                view::block,
+                (block, last) -> MountainRange.inclusionProof(
+                                ids.subList(0, Math.toIntExact(last.value())), Math.toIntExact(block.value()))
+                        .siblings());
         ValidatorHistory history = ValidatorHistory.atGenesis(view.spec());
         for (long height = 1; height <= view.head().height().value(); height++) {
             Optional<Block> block = view.headerAt(Height.of(height)).flatMap(header -> view.block(header.id()));
             if (block.isEmpty()) {
                 return Optional.empty();
             }
-            Optional<ValidatorHistory.Advance> advance = history.after(block.get(), view::block);
-            if (advance.isEmpty()) {
-                return Optional.of("the history of the validators ends before block " + height);
-            }
+            ids.add(block.get().header().parent());
+            Optional<ValidatorHistory.Advance> advance = history.after(block.get(), past);
+            Check.invariant(advance.isPresent(), "the history of the validators ends before block %s", height);
             history = advance.get().history();
             steps.addAll(advance.get().steps());
         }
-        return refusal(Charter.of(view.spec()), latest.get(), steps);
-    }
-
-    private static Optional<String> refusal(Charter charter, LedgerProof latest, List<ValidatorStep> steps) {
-        List<ValidatorStep> chosen = StepSelection.of(
-                charter, Slot.GENESIS, steps.iterator(), latest.finality().orElseThrow());
-        try {
-            Trust.inFounders(charter)
-                    .verify(latest.with(Optional.of(charter), chosen, List.of()), SignatureRule.best());
-            return Optional.empty();
-        } catch (ProofRefused e) {
-            // If two thirds of the weight leak, a client must not follow.
-            boolean mayRefuse = e.reason() == ProofRefused.Reason.UNTRUSTED
-                    && charter.rules().voting().stall() == Voting.Stall.LEAK;
-            return mayRefuse
-                    ? Optional.empty()
-                    : Optional.of(e.getMessage() + ", with " + chosen.size() + " of " + steps.size() + " steps");
-        }
+        return Optional.of(steps);
     }
 }

@@ -326,6 +326,8 @@ paths:
         - {name: transactions, in: query, description: "At most 32 ids, separated by commas; those that are not final are left out", schema: {type: string}}
         - {name: since, in: query, description: "The slot of the client's trust; by default 0", schema: {type: integer, minimum: 0}}
         - {name: electorate, in: query, description: "The root of the electorate that the client trusts; without it the proof has the charter", schema: {type: string}}
+        - {name: with, in: query, description: "`evidence` adds what proves an exclusion of validators; clients of e06d6fb cannot read it", schema: {type: string}}
+        - {name: time, in: query, description: "The client's clock in Unix milliseconds; at the public listener it confirms the time to a validator that was off", schema: {type: integer, minimum: 0}}
       responses:
         "200": {description: "ProofMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
         "400": {$ref: "#/components/responses/Problem"}

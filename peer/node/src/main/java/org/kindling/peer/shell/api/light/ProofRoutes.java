@@ -20,8 +20,8 @@ import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Inclusion;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.ProofRequest;
 import org.kindling.protocol.proof.StepSelection;
-import org.kindling.protocol.proof.Trust;
 import org.kindling.protocol.proof.ValidatorStep;
 import org.kindling.protocol.proof.WalletLink;
 
@@ -32,9 +32,6 @@ public final class ProofRoutes {
     private final PeerAccess peer;
     private final Charter charter;
 
-    /** @param electorate that the client trusts; empty if it has no charter yet */
-    private record Wanted(List<Hash> transactions, Slot since, Optional<Hash> electorate) {}
-
     public ProofRoutes(PeerAccess peer) {
         this.peer = peer;
         this.charter = Charter.of(peer.spec());
@@ -44,27 +41,28 @@ public final class ProofRoutes {
     public Future<byte[]> proof(RoutingContext context) {
         List<Address> accounts =
                 Parameters.addresses(context, "accounts", charter.rules().addressPrefix(), LedgerProof.ACCOUNTS_MAX);
-        Wanted wanted = new Wanted(
-                Parameters.hashes(context, "transactions", LedgerProof.TRANSACTIONS_MAX),
+        List<Hash> transactions = Parameters.hashes(context, "transactions", LedgerProof.TRANSACTIONS_MAX);
+        ProofRequest request = new ProofRequest(
                 Parameters.height(context, "since")
                         .map(number -> Slot.of(number.value()))
                         .orElse(Slot.GENESIS),
-                Parameters.hashes(context, "electorate", 1).stream().findFirst());
+                Parameters.hashes(context, "electorate", 1).stream().findFirst(),
+                Parameters.words(context, "with").contains("evidence"));
         return peer.ask(view -> view.prove(accounts).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
-                .compose(state -> completed(state, wanted))
+                .compose(state -> completed(state, request, transactions))
                 .map(ProofCodec::encode);
     }
 
-    private Future<LedgerProof> completed(LedgerProof state, Wanted wanted) {
+    private Future<LedgerProof> completed(LedgerProof state, ProofRequest request, List<Hash> transactions) {
         Optional<Charter> sent =
-                Optional.of(charter).filter(any -> wanted.electorate().isEmpty());
-        Hash trusted =
-                wanted.electorate().orElseGet(() -> Trust.inFounders(charter).electorate());
-        Optional<ValidatorStep.Certified> changed = state.finality()
-                .filter(step -> !step.target().ballot().electorate().equals(trusted));
-        if (changed.isEmpty() && wanted.transactions().isEmpty()) {
-            return Future.succeededFuture(state.with(sent, List.of(), List.of()));
+                Optional.of(charter).filter(any -> request.electorate().isEmpty());
+        LedgerProof bare = state.with(sent, List.of(), List.of());
+        Optional<ValidatorStep.Certified> changed = state.finality().filter(step -> request.needsSteps(charter, step));
+        if (changed.isEmpty() && transactions.isEmpty()) {
+            return Future.succeededFuture(bare);
         }
+        // A link usually names the present validators, so a peer without a complete index can still open it.
+        boolean opensLink = sent.isPresent() && request.since().isAfter(Slot.GENESIS) && transactions.isEmpty();
         BlockHeader last = state.header();
         return IndexAnswer.of(
                         peer,
@@ -73,14 +71,11 @@ public final class ProofRoutes {
                                 .map(any -> state.with(
                                         sent,
                                         changed.map(finality -> StepSelection.of(
-                                                        charter,
-                                                        wanted.since(),
-                                                        index.steps(wanted.since())
-                                                                .iterator(),
-                                                        finality))
+                                                        charter, request, index.steps(request.since()), finality))
                                                 .orElse(List.of()),
-                                        inclusions(index, wanted.transactions(), last.height()))))
+                                        inclusions(index, transactions, last.height()))))
                 .compose(answer -> answer.value()
+                        .or(() -> Optional.of(bare).filter(any -> opensLink))
                         .map(Future::succeededFuture)
                         .orElseGet(() -> peer.ask(view -> {
                             throw IndexAnswer.incomplete(view, answer.height());

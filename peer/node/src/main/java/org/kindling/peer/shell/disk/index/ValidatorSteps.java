@@ -25,12 +25,7 @@ import org.kindling.protocol.proof.ValidatorStep;
 final class ValidatorSteps {
     private final NetworkSpec spec;
     private final IndexTables tables;
-    private final Function<Hash, Optional<Block>> blocks;
-
-    private ValidatorHistory atFinal;
-
-    /** Replaces {@link #atFinal} once it is final. */
-    private ValidatorHistory candidate;
+    private final ValidatorHistory.Past past;
 
     private ValidatorHistory atTip;
 
@@ -40,17 +35,16 @@ final class ValidatorSteps {
     ValidatorSteps(NetworkSpec spec, IndexTables tables, Function<Hash, Optional<Block>> blocks) {
         this.spec = spec;
         this.tables = tables;
-        this.blocks = blocks;
-        this.atFinal = tables.validatorImage()
+        this.past = new ValidatorHistory.Past(
+                blocks, (block, last) -> new HistoryNodes(tables).path(block.value(), last.value()));
+        this.atTip = tables.validatorImage()
                 .map(image -> ValidatorHistory.of(spec, image))
                 .orElseGet(() -> ValidatorHistory.atGenesis(spec));
-        this.candidate = atFinal;
-        this.atTip = atFinal;
     }
 
     void added(Block block) {
         while (!isStuck && atTip.height().value() + 1 < block.height().value()) {
-            follow(tables.blockAt(atTip.height().value() + 1).flatMap(blocks));
+            follow(tables.blockAt(atTip.height().value() + 1).flatMap(past.blocks()));
         }
         if (!isStuck) {
             follow(Optional.of(block));
@@ -58,7 +52,7 @@ final class ValidatorSteps {
     }
 
     private void follow(Optional<Block> block) {
-        Optional<ValidatorHistory.Advance> advance = block.flatMap(next -> atTip.after(next, blocks));
+        Optional<ValidatorHistory.Advance> advance = block.flatMap(next -> atTip.after(next, past));
         isStuck = advance.isEmpty();
         if (isStuck) {
             return;
@@ -68,20 +62,15 @@ final class ValidatorSteps {
         for (int i = 0; i < steps.size(); i++) {
             tables.putStep(new ChainPosition(atTip.height(), i), ProofCodec.encode(steps.get(i)));
         }
-        if (atTip.finalises(candidate)) {
-            atFinal = candidate;
-            candidate = atTip;
-        }
     }
 
     void removeAbove(long height) {
         tables.removeSteps(height + 1);
-        if (atFinal.height().value() > height) {
-            atFinal = ValidatorHistory.atGenesis(spec);
-            tables.putValidatorImage(atFinal.image());
+        atTip = atTip.atFinal();
+        if (atTip.height().value() > height) {
+            atTip = ValidatorHistory.atGenesis(spec);
+            save();
         }
-        candidate = atFinal;
-        atTip = atFinal;
         isStuck = false;
     }
 
@@ -107,6 +96,6 @@ final class ValidatorSteps {
     }
 
     void save() {
-        tables.putValidatorImage(atFinal.image());
+        tables.putValidatorImage(atTip.atFinal().image());
     }
 }

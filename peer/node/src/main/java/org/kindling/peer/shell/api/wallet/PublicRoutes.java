@@ -75,7 +75,8 @@ final class PublicRoutes {
                 FROM_MEMORY,
                 context -> members.forecast(context).map(ForecastAnswer::withoutPresence));
         ProofRoutes proofs = new ProofRoutes(peer);
-        serve(PeerRoutes.PROOF, FROM_MEMORY, proofs::proof);
+        WalletClocks clocks = new WalletClocks(vertx, peer);
+        serve(PeerRoutes.PROOF, FROM_MEMORY, context -> clocks.confirm(context).compose(done -> proofs.proof(context)));
         serve(PeerRoutes.WALLETS, FROM_MEMORY, context -> proofs.wallets());
         route(PeerRoutes.SUBMIT, FROM_MEMORY).handler(new SubmissionRoutes(peer)::submit);
         route(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {

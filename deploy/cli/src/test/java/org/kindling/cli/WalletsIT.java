@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,6 +145,54 @@ final class WalletsIT {
         assertThat(CommandOutput.by("verify", proof, minutes.toString(), "--fingerprint", fingerprint)
                         .exitCode())
                 .isEqualTo(5);
+    }
+
+    @Test
+    void readingFollowsThePresentKeysAlsoInOpenSessionsAndStreams() throws Exception {
+        try (ClubFixture club = club()) {
+            club.serveWallets(club.startValidator());
+            Wallet old = Wallet.create(directory.resolve("old.wallet"));
+            Wallet next = Wallet.create(directory.resolve("next.wallet"));
+            Wallet bob = Wallet.create(directory.resolve("bob.wallet"));
+            VerifiedClient copied = VerifiedClient.connect(invitation(club, "me", "Anna"), old);
+            copied.join();
+            awaitFinal(
+                    copied,
+                    VerifiedClient.connect(invitation(club, "me", "Bob"), bob).join());
+            CompletableFuture<Boolean> isStreaming = new CompletableFuture<>();
+            FinalWatch all = new FinalWatch(List.of(), Set.of(), Optional.of(Cursor.endOf(0)));
+            Future<?> stream = CompletableFuture.runAsync(() -> assertStatus(
+                    403,
+                    () -> copied.watch(all, event -> {
+                        isStreaming.complete(true);
+                        return true;
+                    })));
+            Patience.until("the stream is open", isStreaming::isDone);
+
+            succeed(
+                    "wallet",
+                    "set-keys",
+                    club.path("old.wallet"),
+                    "--signer",
+                    club.path("next.wallet"),
+                    "--signer",
+                    club.path("bob.wallet"),
+                    "--needed",
+                    "1",
+                    "--wait",
+                    "final",
+                    "--data",
+                    club.path("me"));
+            Patience.until("the replaced key is refused", () -> isRefused(copied, old));
+            VerifiedClient cosigner = VerifiedClient.connect(link(club, "me"), bob, old.publicKey());
+            club.decide("member", "revoke", "Bob", "--wait", "final");
+
+            Patience.until("the removed co-signer is refused", () -> isRefused(cosigner, old));
+            Patience.until("the stream ends", stream::isDone);
+            stream.get();
+            assertThat(isRefused(VerifiedClient.connect(link(club, "me"), next, old.publicKey()), old))
+                    .isFalse();
+        }
     }
 
     @Test

@@ -14,14 +14,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.kindling.api.SessionRoutes;
 import org.kindling.api.wallet.ChallengeAnswer;
 import org.kindling.api.wallet.SessionAnswer;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.http.Problem;
-import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.RequestRejected;
@@ -34,7 +33,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MembershipCodec;
 import org.kindling.protocol.proof.Charter;
@@ -69,17 +67,7 @@ final class WalletSessions {
 
     private record Identity(PublicKey account, PublicKey signer, Optional<Credential> credential) {
         Optional<Fault> fault(PeerView view) {
-            boolean signsForAccount = signer.equals(account)
-                    || view.keys(Address.of(account)).stream()
-                            .flatMap(status -> Stream.concat(
-                                    Stream.of(status.keys().signers()),
-                                    status.recovery().map(KeyStatus.Pending::signers).stream()))
-                            .anyMatch(signers -> signers.keys().contains(signer));
-            if (view.memberKey(signer).role().isPresent()
-                    || signsForAccount && view.memberKey(account).role().isPresent()) {
-                return Optional.empty();
-            }
-            return credential.isPresent() ? view.joinFault(signer, credential.get()) : Optional.of(Fault.NOT_A_MEMBER);
+            return ReadAccess.fault(view, account, signer, credential);
         }
     }
 
@@ -146,6 +134,14 @@ final class WalletSessions {
         }
         Identity identity = identity(request, context.request().localAddress());
         return peer.ask(identity::fault).map(fault -> {
+            if (fault.equals(Optional.of(Fault.WRONG_SIGNERS))) {
+                throw new RequestRejected(
+                        new Problem(
+                                403,
+                                Fault.NOT_A_MEMBER.slug(),
+                                "Refused",
+                                "this key was replaced and no longer signs for its account; use one of the account's present keys"));
+            }
             if (fault.isPresent()) {
                 throw refusal(fault.filter(TOLD::contains).orElse(Fault.NOT_A_MEMBER));
             }

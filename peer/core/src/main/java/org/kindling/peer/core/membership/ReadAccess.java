@@ -1,0 +1,51 @@
+package org.kindling.peer.core.membership;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MemberRole;
+
+/** Which keys may read a private network as wallets, by the state at the head alone. */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public final class ReadAccess {
+    private ReadAccess() {}
+
+    /**
+     * Why a key may not read; empty if it may. It must sign for the account of a member, hold a valid invitation, or be
+     * an administrator. Rationale: that role stays with a replaced key, which could invite another one.
+     *
+     * @param account the first key of the account for which the signer claims to sign
+     * @param credential the signer's use of an invitation, with valid signatures
+     */
+    public static Optional<Fault> fault(
+            PeerView view, PublicKey account, PublicKey signer, Optional<Credential> credential) {
+        Members.Status own = Members.status(view::account, signer);
+        if (own.isRemoved()) {
+            return Optional.of(Fault.NOT_A_MEMBER);
+        }
+        if (own.is(MemberRole.ADMIN) || signsForMember(view, signer, signer) || signsForMember(view, account, signer)) {
+            return Optional.empty();
+        }
+        if (own.isKnown()) {
+            return Optional.of(Fault.WRONG_SIGNERS);
+        }
+        return credential.isPresent() ? view.joinFault(signer, credential.get()) : Optional.of(Fault.NOT_A_MEMBER);
+    }
+
+    /** The keys of a pending recovery count, because the administrators have named them. */
+    private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {
+        return Members.status(view::account, account).role().isPresent()
+                && view.keys(Address.of(account))
+                        .map(status -> Stream.concat(
+                                        Stream.of(status.keys().signers()),
+                                        status.recovery().map(KeyStatus.Pending::signers).stream())
+                                .anyMatch(signers -> signers.keys().contains(signer)))
+                        .orElse(signer.equals(account));
+    }
+}

@@ -46,6 +46,7 @@ enum TopCommand {
     WALLET,
     STATUS,
     DOCTOR,
+    CONFIRM_DATE,
     PEERS,
     BLOCK,
     TX,
@@ -102,6 +103,7 @@ enum TopCommand {
             case WALLET -> WalletCommand.class;
             case STATUS -> StatusCommand.class;
             case DOCTOR -> DoctorCommand.class;
+            case CONFIRM_DATE -> ConfirmDateCommand.class;
             case PEERS -> PeersCommand.class;
             case BLOCK -> BlockCommand.class;
             case TX -> TxCommand.class;
@@ -131,7 +133,7 @@ enum TopCommand {
     /** Whether it only sends requests to the API of a peer. */
     boolean isClient() {
         return switch (this) {
-            case STOP, WALLET, STATUS, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER -> true;
+            case STOP, WALLET, STATUS, CONFIRM_DATE, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
             case INIT, JOIN -> false;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;

@@ -39,6 +39,7 @@ import org.kindling.api.status.MiningAnswer;
 import org.kindling.api.status.ProbeAnswer;
 import org.kindling.api.status.ProposalRequest;
 import org.kindling.api.status.RulesAnswer;
+import org.kindling.api.status.StatedTime;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.NotarisationsAnswer;
@@ -121,6 +122,9 @@ public final class PeerRoutes {
 
     public static final ApiRoute<ProposalRequest, RulesAnswer> PROPOSE =
             change(Method.POST, "/v1/rules/proposals", ProposalRequest.class, RulesAnswer.class);
+
+    public static final ApiRoute<StatedTime, StatedTime> CONFIRM_TIME =
+            change(Method.POST, "/v1/time", StatedTime.class, StatedTime.class);
 
     public static final ApiRoute<Void, MiningAnswer> START_MINING =
             change(Method.POST, "/v1/mining", Void.class, MiningAnswer.class);

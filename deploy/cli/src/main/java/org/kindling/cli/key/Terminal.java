@@ -57,6 +57,18 @@ public final class Terminal {
         return terminal;
     }
 
+    /** Asks a question that only "yes" affirms; true without a terminal, where no user could answer. */
+    public static boolean agrees(String question) {
+        System.setProperty("jdk.console", "java.base");
+        Console console = System.console();
+        // A script that captures the output has no console, even if it was started on a terminal.
+        return console == null
+                || new Terminal(console, false)
+                        .line(question + " [yes/no] ")
+                        .filter(answer -> answer.strip().matches("(?i)y|yes"))
+                        .isPresent();
+    }
+
     private static boolean hasStty() {
         try {
             return shell("stty -g >/dev/null").onExit().join().exitValue() == 0;

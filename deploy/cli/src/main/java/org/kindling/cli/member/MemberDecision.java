@@ -19,6 +19,7 @@ import org.kindling.cli.support.MailedText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.ValidatorChange;
 import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Forecast.Objection;
 import org.kindling.protocol.Fault;
@@ -272,6 +273,13 @@ final class MemberDecision {
             if (!isDryRun) {
                 requireVisible(roster, outcome.prediction(), id);
                 waiting.untilReported(id, peer, printer);
+                Prediction change = outcome.prediction();
+                if (change.changesValidators()
+                        && outcome.decision().isPresent()
+                        && !change.validators().isEmpty()) {
+                    ValidatorChange.await(
+                            change.key(), change.validators().contains(change.key()), peer, waiting, printer);
+                }
             }
         } finally {
             printer.result(outcome.output(), id.hex());

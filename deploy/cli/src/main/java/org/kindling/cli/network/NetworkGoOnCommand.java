@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
@@ -96,6 +97,11 @@ final class NetworkGoOnCommand implements Runnable {
             description = "Write the statement for the next operator to this new file (default: stdout).")
     private @Nullable Path save;
 
+    @Option(
+            names = "--force",
+            description = "Sign without a question, even for a validator that is linked or known to vote.")
+    private boolean isForced;
+
     @Mixin
     private PassphraseOption passphrase;
 
@@ -150,7 +156,20 @@ final class NetworkGoOnCommand implements Runnable {
 
     private void sign(StuckNetwork stuck, RecoveryStatement recoveryStatement, KeyPair key, Printer printer) {
         RecoveryStatement signed = stuck.signed(recoveryStatement, key);
+        List<PublicKey> absent = signed.content().absent();
+        if (!isForced) {
+            stuck.requireNoneRuns(absent);
+        }
         show(stuck, signed, printer::message);
+        if (stuck.mayOnlySleep(absent)) {
+            printer.message(
+                    "warning: a validator that was seen within a day may only be switched off; once it is on again, all waiting payments become final without this command");
+            if (!isForced && !Terminal.agrees("Have their owners confirmed that these validators are lost for good?")) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED, "nothing was saved or sent; ask the owners to start their peers")
+                        .because("not-confirmed");
+            }
+        }
         save(signed);
         if (stuck.missing(signed) > 0) {
             if (save == null || printer.isJson()) {

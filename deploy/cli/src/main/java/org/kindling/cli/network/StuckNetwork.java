@@ -1,22 +1,31 @@
 package org.kindling.cli.network;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.FinalityAnswer;
 import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
+import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Steps;
+import org.kindling.peer.boundary.Voter;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -26,6 +35,7 @@ import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.MemberRole;
+import org.slf4j.LoggerFactory;
 
 /**
  * A network in which no block becomes final, as a running peer sees it: the last final block, the validators and the
@@ -57,10 +67,26 @@ public record StuckNetwork(
     /**
      * A validator.
      *
-     * @param address of its rewards, by which its owner knows it
-     * @param isSilent whether the peer has received no recent vote of it
+     * @param label by which its owner knows it: the address of its rewards, and its name as a member
      */
-    record Validator(PublicKey key, String address, long stake, boolean isSilent) {}
+    record Validator(Voter voter, String label) {
+        /** As a peer of an earlier release describes it. */
+        Validator(PublicKey key, String label, long stake, boolean isSilent) {
+            this(new Voter(key, Voter.Part.PRESENT, stake, isSilent ? Voter.Sign.ABSENT : Voter.Sign.VOTES, 0), label);
+        }
+
+        PublicKey key() {
+            return voter.key();
+        }
+
+        long stake() {
+            return voter.stake();
+        }
+
+        boolean isSilent() {
+            return voter.sign() != Voter.Sign.VOTES;
+        }
+    }
 
     /** A network that its operators recover. */
     public StuckNetwork(Where where, Voting.Operators operators, List<Validator> validators, boolean isIsolated) {
@@ -89,6 +115,9 @@ public record StuckNetwork(
                         "this network was created without operators, so it cannot continue without the absent validators: "
                                 + finality.summary().words()));
         requireStuck(finality.summary());
+        StatusAnswer status = peer.read(PeerRoutes.STATUS);
+        List<MemberAnswer> members = CutPeers.members(status, peer.client());
+        admin.ifPresent(key -> warnUnlessProvable(key, members, recovery.lastFinal()));
         NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
         FinalitySummary.Checkpoint last = recovery.lastFinal();
         return new StuckNetwork(
@@ -98,11 +127,25 @@ public record StuckNetwork(
                         new Checkpoint(Slot.of(last.slot()), last.block()),
                         last.height()),
                 new Voting.Operators(recovery.needed(), recovery.operators()),
-                finality.validators().stream()
-                        .map(validator -> validator(validator, network.addressPrefix()))
-                        .toList(),
-                peer.read(PeerRoutes.STATUS).links() == 0,
+                validators(finality, network.addressPrefix(), members),
+                status.links() == 0,
                 isByAdministrators);
+    }
+
+    /** Wallets and proofs count an invited administrator only if its join was final before the stall. */
+    private static void warnUnlessProvable(
+            PublicKey admin, List<MemberAnswer> members, FinalitySummary.Checkpoint last) {
+        if (members.stream()
+                .filter(member -> member.key().equals(admin) && member.changes() == 0)
+                .anyMatch(member -> member.provenance().origin().equals(Optional.of(MemberAnswer.Origin.INVITATION))
+                        && member.provenance()
+                                .joined()
+                                .filter(last.time()::isBefore)
+                                .isPresent())) {
+            LoggerFactory.getLogger(StuckNetwork.class)
+                    .warn(
+                            "this administrator has joined during the stall, so phones will need new links and no proof file can be made; if possible, let an earlier one sign");
+        }
     }
 
     /** As many as a statement can name, the signing one among them. */
@@ -128,9 +171,33 @@ public record StuckNetwork(
     }
 
     /** The address is derived here, so that a peer cannot put a known address beside another key. */
-    private static Validator validator(FinalityAnswer.Validator validator, String prefix) {
-        PublicKey key = validator.validator();
-        return new Validator(key, Address.of(key).text(prefix), validator.stake(), !validator.votedLately());
+    private static List<Validator> validators(FinalityAnswer finality, String prefix, List<MemberAnswer> members) {
+        Function<PublicKey, String> label = key -> Address.of(key).text(prefix)
+                + Steps.name(key, members).map(name -> "  " + name).orElse("");
+        return finality.voters()
+                .map(voters -> voters.stream()
+                        .map(voter -> new Validator(
+                                new Voter(
+                                        voter.validator(),
+                                        named(voter.part(), Voter.Part.PRESENT),
+                                        voter.stake(),
+                                        named(voter.sign(), Voter.Sign.LINKED),
+                                        voter.lastSeen()
+                                                .map(Instant::toEpochMilli)
+                                                .orElse(0L)),
+                                label.apply(voter.validator()))))
+                .orElseGet(() -> finality.validators().stream()
+                        .map(old -> new Validator(
+                                old.validator(), label.apply(old.validator()), old.stake(), !old.votedLately())))
+                .toList();
+    }
+
+    /** @param cautious what a value of a later release counts as */
+    private static <E extends Enum<E>> E named(String slug, E cautious) {
+        return Stream.of(cautious.getDeclaringClass().getEnumConstants())
+                .filter(value -> Slug.of(value).equals(slug))
+                .findFirst()
+                .orElse(cautious);
     }
 
     private static FinalityAnswer finality(PeerOption peer) {
@@ -149,7 +216,7 @@ public record StuckNetwork(
             case WORKS -> throw refused("the network is not stalled: " + reason);
             case WAITING ->
                 throw new CommandFailed(
-                        ExitCode.NOT_READY, reason + "; try again once 'kindling status' shows that it has caught up");
+                        ExitCode.NOT_READY, reason + "; try again once 'kindling status' no longer says so");
             case OFF, CONFLICT, UNKNOWN -> throw refused(reason);
         }
     }
@@ -176,8 +243,9 @@ public record StuckNetwork(
                                             .map(Validator::key)
                                             .toList())));
         }
-        Predicate<Validator> isAbsent =
-                lost.isEmpty() ? Validator::isSilent : validator -> lost.contains(validator.key());
+        Predicate<Validator> isAbsent = lost.isEmpty()
+                ? validator -> validator.voter().isMissed()
+                : validator -> lost.contains(validator.key());
         List<PublicKey> absent = validators.stream()
                 .filter(isAbsent)
                 .map(Validator::key)
@@ -187,7 +255,7 @@ public record StuckNetwork(
         if (absent.isEmpty()) {
             throw refused("every validator votes again, so blocks will become final without a recovery");
         }
-        if (absent.size() == validators.size()) {
+        if (validators.stream().allMatch(Validator::isSilent)) {
             throw refused(
                     "this peer has received no recent vote at all, so it may be disconnected itself; ask another peer, or"
                             + " try again in a minute");
@@ -229,6 +297,27 @@ public record StuckNetwork(
         requireEnoughLeft(content.absent());
     }
 
+    /** Refuses to exclude a validator that is known to run: it would go on with another history. */
+    public void requireNoneRuns(List<PublicKey> absent) {
+        List<PublicKey> running = absent.stream()
+                .filter(key -> requireValidator(key).voter().sign().runs())
+                .toList();
+        if (!running.isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "these validators are not lost, and to exclude them may split the network for good"
+                                    + NOTHING_SIGNED
+                                    + "; run 'kindling doctor' at their peers, or add --force if they can never vote again:\n"
+                                    + String.join("\n", lines(running)))
+                    .because("validator-runs");
+        }
+    }
+
+    /** Whether one of these was seen within a day. */
+    public boolean mayOnlySleep(List<PublicKey> absent) {
+        return absent.stream().anyMatch(key -> requireValidator(key).voter().sign() != Voter.Sign.ABSENT);
+    }
+
     private Validator requireValidator(PublicKey key) {
         return validators.stream()
                 .filter(validator -> validator.key().equals(key))
@@ -241,20 +330,40 @@ public record StuckNetwork(
     private void requireEnoughLeft(List<PublicKey> absent) {
         long left = stakeOf(validator -> !absent.contains(validator.key()));
         long voting = stakeOf(validator -> !absent.contains(validator.key()) && !validator.isSilent());
-        if (3 * voting <= 2 * left || left == 0) {
+        if (left == 0) {
+            throw refused(
+                    "without these validators none would be left to make blocks; start one of them, or continue in a new network: kindling network fork");
+        }
+        if (!Voter.suffice(validators.stream().map(Validator::voter).toList(), absent)) {
             throw refused("even without these validators no block would become final: " + percent(voting, left)
                     + " of the remaining stake votes, and more than two thirds are needed; name all lost validators,"
                     + " or create a new statement without --exclude, which lists all silent ones");
         }
     }
 
-    /** One line per validator: key, address and share of the stake. */
+    /** One line per validator: key, label, share of the stake, and its last sign of life. */
     public List<String> lines(List<PublicKey> keys) {
         return validators.stream()
                 .filter(validator -> keys.contains(validator.key()))
-                .map(validator -> "  " + validator.key().hex() + "  " + validator.address() + "  "
-                        + shareOf(List.of(validator.key())))
+                .map(validator -> "  " + validator.key().hex() + "  " + validator.label() + "  "
+                        + (validator.stake() > 0
+                                ? shareOf(List.of(validator.key()))
+                                : Slug.of(validator.voter().part()))
+                        + sign(validator.voter()))
                 .toList();
+    }
+
+    private static String sign(Voter voter) {
+        return switch (voter.sign()) {
+            case VOTES -> "  votes";
+            case VOTES_ELSEWHERE -> "  votes for other blocks";
+            case LINKED -> "  is linked";
+            case SEEN_LATELY, ABSENT ->
+                voter.lastSeenMillis() == 0
+                        ? ""
+                        : "  last seen "
+                                + Instant.ofEpochMilli(voter.lastSeenMillis()).truncatedTo(ChronoUnit.SECONDS);
+        };
     }
 
     private long stakeOf(Predicate<Validator> which) {

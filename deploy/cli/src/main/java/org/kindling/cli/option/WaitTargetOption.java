@@ -43,6 +43,19 @@ public final class WaitTargetOption {
     @Mixin
     private WaitOption waitOption;
 
+    /**
+     * With {@code --wait final}, also waits for a consequence of the transaction.
+     *
+     * @param least minimum time to wait, even if {@code --timeout} is less
+     * @return whether it has waited
+     */
+    public boolean thenUntil(String what, Duration least, Supplier<Optional<String>> missing) {
+        if (waitTarget instanceof WaitTarget.Final) {
+            waitOption.untilAfter(what, least, missing);
+        }
+        return waitTarget instanceof WaitTarget.Final;
+    }
+
     /** Whether the command waits for a block, and not only for the disk of the peer. */
     public boolean needsBlocks() {
         return waitTarget != null && !(waitTarget instanceof WaitTarget.Logged);
@@ -95,16 +108,15 @@ public final class WaitTargetOption {
      * @param exit exit of the validator as the API reports it; empty if it has a stake again
      */
     public void untilExited(Duration least, Supplier<Optional<ValidatorExit>> exit, Printer printer) {
-        if (!(waitTarget instanceof WaitTarget.Final)) {
-            return;
-        }
-        waitOption.untilAfter(
+        boolean hasWaited = thenUntil(
                 "the validator to be no longer needed",
                 least,
                 () -> exit.get()
                         .filter(now -> now.state() == ValidatorExit.State.NEEDED)
                         .map(now -> "it " + now.words()));
-        exit.get().ifPresent(now -> printer.message("the validator " + now.words()));
+        if (hasWaited) {
+            exit.get().ifPresent(now -> printer.message("the validator " + now.words()));
+        }
     }
 
     private Answer<TransactionAnswer> watch(Hash id, Poll poll) {

@@ -23,6 +23,7 @@ import org.kindling.cli.peer.DoctorReport.Reason;
 import org.kindling.cli.peer.DoctorReport.Way;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.CutPeers;
+import org.kindling.cli.support.Steps;
 import org.kindling.protocol.Slug;
 
 /** The problems of a running peer, as far as it can tell them itself. */
@@ -43,7 +44,7 @@ final class PeerCheck {
                         new Way(source.kind(), source.name(), source.standing(), source.state(), source.nextTry()))
                 .toList();
         Remedies remedies = Remedies.of(ways, failures(status.discovery()));
-        List<Complaint> complaints = complaints(status, finality, isReady, remedies);
+        List<Complaint> complaints = complaints(status, finality, isReady, remedies, Steps.of(status, members));
         ways.forEach(way -> complaint(way, status).ifPresent(complaints::add));
         DoctorReport.Figures figures = new DoctorReport.Figures.OfPeer(
                 status.links(),
@@ -184,7 +185,7 @@ final class PeerCheck {
     }
 
     private static List<Complaint> complaints(
-            StatusAnswer status, FinalityAnswer finality, boolean isReady, Remedies remedies) {
+            StatusAnswer status, FinalityAnswer finality, boolean isReady, Remedies remedies, List<String> steps) {
         List<Complaint> complaints = urgent(status);
         complaints.addAll(dataComplaints(status));
         int known = status.discovery().known();
@@ -211,14 +212,19 @@ final class PeerCheck {
                 .ifPresent(load -> complaints.add(new Complaint(
                         Reason.OVERLOADED, "it " + load.words(), load.remedy().orElse(""))));
         FinalitySummary summary = finality.summary();
-        if (summary.state() == FinalitySummary.State.STALLED && !isAlone) {
+        // Earlier peers name no steps.
+        Optional<String> advice = Optional.of(String.join("; then, ", steps)).filter(text -> !text.isEmpty());
+        if (summary.state() == FinalitySummary.State.STALLED
+                && (!isAlone || advice.isPresent() && status.validator().isPresent())) {
             complaints.add(new Complaint(
                     Reason.FINALITY_STALLED,
                     summary.words(),
-                    "start the validators that are away again" + absent(finality)));
+                    advice.orElse("start the validators that are away again" + absent(finality))));
         } else if (summary.state() == FinalitySummary.State.CONFLICT) {
             complaints.add(new Complaint(
-                    Reason.FINALITY_CONFLICT, summary.words(), "ask those who run the network which side goes on"));
+                    Reason.FINALITY_CONFLICT,
+                    summary.words(),
+                    advice.orElse("ask those who run the network which side goes on")));
         }
         if (status.endpoints().isEmpty() && !remedies.isProxied() && routers.isEmpty()) {
             complaints.add(new Complaint(

@@ -19,6 +19,7 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.Steps;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.Slug;
 import picocli.CommandLine.Command;
@@ -104,6 +105,14 @@ public final class StatusCommand implements Runnable {
         printer.line("height    " + status.head().height() + "  "
                 + status.head().id().hex());
         printFinality(status.finality(), PeerCheck.isRefused(status) && isIsolated(status));
+        if (status.pause().isEmpty()
+                && !PeerCheck.isRefused(status)
+                && status.finality().remedies().isPresent()) {
+            List<String> steps = Steps.of(status, CutPeers.members(status, peer.client()));
+            for (int i = 0; i < steps.size(); i++) {
+                printer.line((i == 0 ? "to do     " : "          ") + (i + 1) + ". " + steps.get(i));
+            }
+        }
         printer.line("newest    " + newest(status.head()));
         status.pause().ifPresent(pause -> printer.line("paused    " + pause.words() + "; " + pause.remedy()));
         printer.line("chain     " + chain(status));
@@ -185,7 +194,9 @@ public final class StatusCommand implements Runnable {
                         ? "none, this network has no validators"
                         : finality.finalised().height() + "  "
                                 + finality.finalised().block().hex()));
-        if (state == FinalitySummary.State.CONFLICT || (state == FinalitySummary.State.STALLED && !isShutOut)) {
+        if (state == FinalitySummary.State.CONFLICT
+                || state == FinalitySummary.State.WAITING && finality.remedies().isPresent()
+                || (state == FinalitySummary.State.STALLED && !isShutOut)) {
             printer.line(Slug.of(state) + ": " + finality.words());
         }
     }

@@ -14,9 +14,10 @@ import org.kindling.protocol.identity.NodeId;
 public final class CutPeers {
     private CutPeers() {}
 
-    /** The members, if there are cut peers to name. Empty if the peer cannot list them now, as while it indexes. */
+    /** The members, if there are cut peers or validators to name. Empty if the peer cannot list them now. */
     public static List<MemberAnswer> members(StatusAnswer status, PeerClient peer) {
-        if (nodes(status).isEmpty() || status.membership().isEmpty()) {
+        if (nodes(status).isEmpty() && status.finality().remedies().isEmpty()
+                || status.membership().isEmpty()) {
             return List.of();
         }
         try {

@@ -185,6 +185,7 @@ final class MemberNamesTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         try {
             return new Roster(network, Json.readAnswer(answer.toString(), MembersAnswer.class), HEIGHT, recorded);

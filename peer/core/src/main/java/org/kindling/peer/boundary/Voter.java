@@ -11,7 +11,7 @@ import org.kindling.protocol.ledger.Validators;
 /**
  * A validator, and the best sign that it still runs.
  *
- * @param stake what it has in the present set; 0 if it leaves or enters
+ * @param stake what it has in the present set; 0 if it is not in that set
  * @param lastSeenMillis latest link, vote or peer record, Unix time; 0 if none is known
  */
 public record Voter(PublicKey key, Part part, long stake, Sign sign, long lastSeenMillis) {
@@ -20,7 +20,7 @@ public record Voter(PublicKey key, Part part, long stake, Sign sign, long lastSe
         PRESENT,
         /** Only in the set before the last change, whose votes are needed until that is settled. */
         LEAVING,
-        /** Counts once its appointment or stake is final. */
+        /** Its appointment or stake is not final yet, or the change that adds it is not settled. */
         ENTERING
     }
 
@@ -43,7 +43,7 @@ public record Voter(PublicKey key, Part part, long stake, Sign sign, long lastSe
 
     /** Whether finality waits for a vote that does not come. */
     public boolean isMissed() {
-        return part != Part.ENTERING && sign != Sign.VOTES;
+        return (stake > 0 || part == Part.LEAVING) && sign != Sign.VOTES;
     }
 
     /** The validators to exclude if none are named. */

@@ -1,5 +1,6 @@
 package org.kindling.api.chain;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.json.JsonInline;
@@ -11,13 +12,24 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param validators those with most stake first
  * @param recovery only where operators may let finality continue without some validators
  * @param administratorsRecovery only where administrators may do that
+ * @param voters the validators with those that leave or enter; absent from earlier peers
  */
 public record FinalityAnswer(
         @JsonInline FinalitySummary summary,
         int validatorCount,
         List<Validator> validators,
         Optional<Recovery> recovery,
-        Optional<AdministratorsRecovery> administratorsRecovery) {
+        Optional<AdministratorsRecovery> administratorsRecovery,
+        Optional<List<Participant>> voters) {
+
+    /**
+     * A present, leaving or entering validator.
+     *
+     * @param stake 0 unless it takes turns to make blocks
+     * @param sign the best sign that it runs
+     */
+    public record Participant(PublicKey validator, String part, long stake, String sign, Optional<Instant> lastSeen) {}
+
     /**
      * One validator.
      *

@@ -1,9 +1,11 @@
 package org.kindling.api.chain;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.kindling.api.json.JsonName;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 
 /**
  * Which blocks are final, and whether further ones become final.
@@ -13,6 +15,7 @@ import org.kindling.protocol.crypto.Hash;
  * @param reason of a stall; absent from earlier peers
  * @param whenStalled of a stall; absent from earlier peers
  * @param agreedHeight of a conflict: no block above it can be relied on; absent from earlier peers
+ * @param remedies what to try, the most harmless step first; absent if all is well, and from earlier peers
  */
 public record FinalitySummary(
         State state,
@@ -22,7 +25,17 @@ public record FinalitySummary(
         double votedLately,
         Optional<StallReason> reason,
         Optional<StallPolicy> whenStalled,
-        Optional<Long> agreedHeight) {
+        Optional<Long> agreedHeight,
+        Optional<List<Step>> remedies) {
+
+    /**
+     * One remedy.
+     *
+     * @param kind for programs, such as {@code start-validators}
+     * @param validators those that it concerns
+     */
+    public record Step(String kind, String words, List<PublicKey> validators) {}
+
     /** Progress of finality. */
     public enum State {
         /** The network has no validators. */

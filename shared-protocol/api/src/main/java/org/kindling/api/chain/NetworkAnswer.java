@@ -16,6 +16,7 @@ import org.kindling.protocol.ledger.RuleSet;
  * @param membership absent from earlier peers, whose networks are open
  * @param rulesVersion the version of the rules at the head; absent from earlier peers, which know only 1
  * @param forkOf absent unless the network is a fork
+ * @param unconfirmedTime the time of the peer, only while its validator waits for a witness of it
  */
 public record NetworkAnswer(
         NetworkId id,
@@ -31,7 +32,8 @@ public record NetworkAnswer(
         Optional<Integer> rulesVersion,
         Optional<Fork> forkOf,
         Optional<Unit> unit,
-        Optional<Hash> fingerprint) {
+        Optional<Hash> fingerprint,
+        Optional<Instant> unconfirmedTime) {
     /**
      * The final block of another network, whose balances and members this one inherits.
      *

@@ -45,10 +45,10 @@ public final class Voters {
                 presence.lastSeenMillis(),
                 lastVote(head, key).map(spec::beginOf).orElse(0L));
         long stake = head.proposers().weightOf(key);
-        Voter.Part other = head.mayVote(key) ? Voter.Part.LEAVING : Voter.Part.ENTERING;
+        Voter.Part earlier = stake > 0 ? Voter.Part.PRESENT : Voter.Part.LEAVING;
         return new Voter(
                 key,
-                stake > 0 ? Voter.Part.PRESENT : other,
+                head.voters().before().contains(key) ? earlier : Voter.Part.ENTERING,
                 stake,
                 sign(presence, nowMillis - seenMillis),
                 Math.min(seenMillis, nowMillis));

@@ -24,8 +24,7 @@ public final class Advice {
             return steps(Kind.REJOIN);
         }
         if (view.pausedUntilMillis() > 0) {
-            return steps(
-                    Kind.CORRECT_CLOCK, view.pausedUntilMillis() - nowMillis > WAIT_MILLIS_MAX ? Kind.FORK : Kind.WAIT);
+            return forTimeAhead(view, view.pausedUntilMillis(), nowMillis);
         }
         if (view.unconfirmedTimeMillis() > 0) {
             return steps(Kind.CORRECT_CLOCK, Kind.CONFIRM_CLOCK);
@@ -51,12 +50,7 @@ public final class Advice {
             return steps(Kind.TAKE_OVER);
         }
         if (own.silentUntilMillis() > 0) {
-            return own.silentUntilMillis() - nowMillis > WAIT_MILLIS_MAX
-                    ? List.of(
-                            Remedy.of(Kind.CORRECT_CLOCK),
-                            new Remedy(Kind.REPLACE_VALIDATOR, List.of(own.key())),
-                            Remedy.of(Kind.FORK))
-                    : steps(Kind.CORRECT_CLOCK, Kind.WAIT);
+            return forTimeAhead(view, own.silentUntilMillis(), nowMillis);
         }
         return switch (own.historyWait()) {
             case NONE -> List.of();
@@ -72,6 +66,29 @@ public final class Advice {
                                         .toList()),
                         Remedy.of(Kind.TAKE_OVER));
         };
+    }
+
+    /** As long as nothing in the future is final, the other validators can go on without this one. */
+    private static List<Remedy> forTimeAhead(PeerView view, long untilMillis, long nowMillis) {
+        if (untilMillis - nowMillis <= WAIT_MILLIS_MAX) {
+            return steps(Kind.CORRECT_CLOCK, Kind.WAIT);
+        }
+        PublicKey own = view.ownValidator().key();
+        boolean isReplaceable = view.presence(own).isValidator()
+                && view.voters().size() > 1
+                && view.spec().beginOf(view.finality().last().slot()) <= nowMillis
+                && (canExclude(view) || !view.finality().isStalled());
+        return isReplaceable
+                ? List.of(
+                        Remedy.of(Kind.CORRECT_CLOCK),
+                        new Remedy(Kind.REPLACE_VALIDATOR, List.of(own)),
+                        Remedy.of(Kind.FORK))
+                : steps(Kind.CORRECT_CLOCK, Kind.FORK);
+    }
+
+    private static boolean canExclude(PeerView view) {
+        return view.spec().voting().stall() == Voting.Stall.OPERATOR
+                || view.spec().membership().isOn() && view.rules().active().isSecondOrLater();
     }
 
     private static List<Remedy> forStall(PeerView view) {
@@ -110,9 +127,8 @@ public final class Advice {
         if (rule == Voting.Stall.LEAK && view.turnout(0).votedLately() > 0) {
             return Remedy.of(Kind.WAIT);
         }
-        boolean canExclude = rule == Voting.Stall.OPERATOR
-                || view.spec().membership().isOn() && view.rules().active().isSecondOrLater();
-        return canExclude ? new Remedy(Kind.EXCLUDE, lost) : Remedy.of(Kind.FORK);
+
+        return canExclude(view) ? new Remedy(Kind.EXCLUDE, lost) : Remedy.of(Kind.FORK);
     }
 
     private static List<Remedy> steps(Kind... kinds) {

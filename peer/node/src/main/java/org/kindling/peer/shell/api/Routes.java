@@ -191,6 +191,7 @@ final class Routes {
 
     private void changes(WriteHandlers changes, BanRoutes bans) {
         serve(PeerRoutes.ADD_PEER, changes::addPeer);
+        serve(PeerRoutes.CONFIRM_TIME, changes::confirmTime);
         serve(PeerRoutes.START_MINING, context -> changes.startMining());
         serve(PeerRoutes.STOP_MINING, context -> changes.stopMining());
         serve(PeerRoutes.INSTRUCT, changes::instruct);

@@ -62,6 +62,19 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "415": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/time:
+    post:
+      operationId: confirmTime
+      summary: "Confirm the time, so that the validator may sign far beyond its newest block"
+      security: [{token: []}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/StatedTime"}}}}
+      responses:
+        "200": {description: "The time of the peer, which agrees within a day", content: {application/json: {schema: {$ref: "#/components/schemas/StatedTime"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/peers/known:
     get:
       operationId: knownPeers
@@ -469,7 +482,7 @@ components:
       type: object
       required: [state, words, final, justified, votedLately]
       properties:
-        state: {type: string, enum: ["off", works, waiting, stalled, conflict], description: "off: this network has no validators; waiting: this peer is catching up"}
+        state: {type: string, enum: ["off", works, waiting, stalled, conflict], description: "off: this network has no validators; waiting: this peer is catching up, or waits for a time or a witness of it"}
         words: {type: string, description: "the state as a sentence"}
         final: {$ref: "#/components/schemas/Checkpoint"}
         justified: {$ref: "#/components/schemas/Checkpoint"}
@@ -477,12 +490,27 @@ components:
         reason: {type: string, enum: [isolated, validators-offline, resuming], description: "stalled: why. isolated: this peer has no link and receives no votes; resuming: enough validators are online again"}
         whenStalled: {type: string, enum: [wait, leak, operator], description: "stalled: what ends it besides the return of the validators. leak: their loss of weight; operator: a decision of the operators"}
         agreedHeight: {type: integer, minimum: 0, description: "conflict: no block above this height can be relied on"}
+        remedies: {type: array, items: {$ref: "#/components/schemas/Remedy"}, description: "what to try, the most harmless step first; absent if all is well"}
+      additionalProperties: false
+    Remedy:
+      type: object
+      required: [kind, words, validators]
+      properties:
+        kind: {type: string, enum: [wait, correct-clock, confirm-clock, link, start-validators, check-validators, take-over, replace-validator, exclude, fork, rejoin], description: "the steps from take-over on cannot be undone"}
+        words: {type: string}
+        validators: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "those that it concerns"}
+      additionalProperties: false
+    StatedTime:
+      type: object
+      required: [time]
+      properties:
+        time: {$ref: "#/components/schemas/Time"}
       additionalProperties: false
     FinalityAndVoters:
       type: object
       required: [state, words, final, justified, votedLately, validatorCount, validators]
       properties:
-        state: {type: string, enum: ["off", works, waiting, stalled, conflict], description: "off: this network has no validators; waiting: this peer is catching up"}
+        state: {type: string, enum: ["off", works, waiting, stalled, conflict], description: "off: this network has no validators; waiting: this peer is catching up, or waits for a time or a witness of it"}
         words: {type: string, description: "the state as a sentence"}
         final: {$ref: "#/components/schemas/Checkpoint"}
         justified: {$ref: "#/components/schemas/Checkpoint"}
@@ -490,6 +518,7 @@ components:
         reason: {type: string, enum: [isolated, validators-offline, resuming], description: "stalled: why. isolated: this peer has no link and receives no votes; resuming: enough validators are online again"}
         whenStalled: {type: string, enum: [wait, leak, operator], description: "stalled: what ends it besides the return of the validators. leak: their loss of weight; operator: a decision of the operators"}
         agreedHeight: {type: integer, minimum: 0, description: "conflict: no block above this height can be relied on"}
+        remedies: {type: array, items: {$ref: "#/components/schemas/Remedy"}, description: "what to try, the most harmless step first; absent if all is well"}
         validatorCount: {type: integer, minimum: 0}
         validators:
           type: array
@@ -513,6 +542,19 @@ components:
             needed: {type: integer, minimum: 1}
             operators: {type: array, items: {$ref: "#/components/schemas/Hash"}}
           additionalProperties: false
+        voters:
+          type: array
+          description: "the validators with those that leave or enter"
+          items:
+            type: object
+            required: [validator, part, stake, sign]
+            properties:
+              validator: {$ref: "#/components/schemas/Hash"}
+              part: {type: string, enum: [present, leaving, entering], description: "the votes of a leaving one are still needed"}
+              stake: {$ref: "#/components/schemas/Amount"}
+              sign: {type: string, enum: [votes, votes-elsewhere, linked, seen-lately, absent], description: "the best sign that it runs. seen-lately: within a day"}
+              lastSeen: {$ref: "#/components/schemas/Time"}
+            additionalProperties: false
         administratorsRecovery:
           type: object
           description: "only where administrators may let finality continue without some validators: the checkpoint to name, and how many must sign"
@@ -615,7 +657,7 @@ components:
             votes: {type: boolean}
             words: {type: string, description: "the same as text, with the reason if it does not vote"}
             remedy: {type: string, description: "what to do if it does not vote"}
-            reason: {type: string, enum: [twin-validator, clock-off, signed-ahead, guilty-validator, history-needs-link, history-needs-validators, history-arrives, history-needs-operator], description: "why it does not vote. twin-validator: another process uses its key; signed-ahead: it has already voted for the time until then; guilty-validator: its key has signed two contradicting votes; history-…: its data directory is new or was restored, and does not know what the key has signed"}
+            reason: {type: string, enum: [twin-validator, clock-off, signed-ahead, guilty-validator, history-needs-link, history-needs-validators, history-arrives, history-unknown, time-unconfirmed, history-needs-operator], description: "why it does not vote. twin-validator: another process uses its key; signed-ahead: it has already voted for the time until then; guilty-validator: its key has signed two contradicting votes; history-…: its data directory is new or was restored, and does not know what the key has signed"}
             until: {$ref: "#/components/schemas/Time"}
           additionalProperties: false
         membership:
@@ -822,6 +864,7 @@ components:
         blockReward: {$ref: "#/components/schemas/Amount"}
         feePerKibMin: {$ref: "#/components/schemas/Amount"}
         blockIntervalMillis: {type: integer, description: "expected time from one block to the next"}
+        unconfirmedTime: {type: string, format: date-time, description: "the time of this peer, only while its validator waits for a witness of it; a transaction counts as one"}
         genesisTime: {$ref: "#/components/schemas/Time"}
         genesisSupply: {$ref: "#/components/schemas/Amount"}
         membership: {$ref: "#/components/schemas/MembershipRules"}

@@ -47,7 +47,8 @@ public final class ChainAnswers {
                                                         inherited.executor().publicKey()))
                                                 .nonce())),
                 Optional.of(spec.unit()),
-                Optional.of(Charter.of(spec).fingerprint()));
+                Optional.of(Charter.of(spec).fingerprint()),
+                Times.ifSet(view.unconfirmedTimeMillis()));
     }
 
     public static HeadAnswer head(PeerView view) {

@@ -1,6 +1,9 @@
 package org.kindling.peer.shell.api.answer;
 
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.chain.FinalityAnswer;
@@ -9,6 +12,8 @@ import org.kindling.api.chain.FinalitySummary.StallPolicy;
 import org.kindling.api.chain.FinalitySummary.StallReason;
 import org.kindling.api.chain.FinalitySummary.State;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Voter;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
@@ -47,10 +52,20 @@ public final class FinalityAnswers {
                         ? Optional.of(new FinalityAnswer.AdministratorsRecovery(
                                 recovery(view).lastFinal(),
                                 view.spec().membership().adminsNeeded()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                Optional.of(view.voters().stream()
+                        .sorted(Comparator.comparingLong(Voter::stake).reversed())
+                        .limit(max)
+                        .map(voter -> new FinalityAnswer.Participant(
+                                voter.key(),
+                                Slug.of(voter.part()),
+                                voter.stake(),
+                                Slug.of(voter.sign()),
+                                Times.ifSet(voter.lastSeenMillis())))
+                        .toList()));
     }
 
-    private static boolean mayAdministratorsRecover(PeerView view) {
+    static boolean mayAdministratorsRecover(PeerView view) {
         return view.spec().membership().isOn() && view.rules().active().isSecondOrLater();
     }
 
@@ -70,7 +85,7 @@ public final class FinalityAnswers {
         if (finality.hasConflict()) {
             return State.CONFLICT;
         }
-        if (view.pausedUntilMillis() > 0) {
+        if (view.pausedUntilMillis() > 0 || view.unconfirmedTimeMillis() > 0) {
             return State.WAITING;
         }
         if (!finality.isStalled()) {
@@ -110,7 +125,8 @@ public final class FinalityAnswers {
                 turnout.votedLately(),
                 isStalled ? Optional.of(stallReason(view, turnout.votedLately())) : Optional.empty(),
                 isStalled ? Optional.of(stallPolicy(view)) : Optional.empty(),
-                state == State.CONFLICT ? Optional.of(finality.agreedHeight().value()) : Optional.empty());
+                state == State.CONFLICT ? Optional.of(finality.agreedHeight().value()) : Optional.empty(),
+                RemedyAnswers.of(view));
     }
 
     private static FinalitySummary.Checkpoint checkpoint(PeerView view, Checkpoint checkpoint, Height height) {
@@ -133,6 +149,14 @@ public final class FinalityAnswers {
             case WAITING ->
                 PauseAnswers.until(view)
                         .map(PauseAnswers::words)
+                        .or(
+                                () -> Times.ifSet(view.unconfirmedTimeMillis())
+                                        .map(
+                                                now -> "the newest block is of "
+                                                        + day(Instant.ofEpochMilli(
+                                                                view.head().timeMillis())) + " and this peer's date is "
+                                                        + day(now)
+                                                        + ", so it signs nothing until another peer, a phone, a payment or its operator confirms that date"))
                         .orElseGet(() -> "this peer is catching up, and learns which blocks are final above "
                                 + finality.lastHeight());
             case STALLED ->
@@ -145,6 +169,10 @@ public final class FinalityAnswers {
         };
     }
 
+    private static LocalDate day(Instant time) {
+        return LocalDate.ofInstant(time, ZoneOffset.UTC);
+    }
+
     private static String stalled(PeerView view, double votedLately) {
         return "nothing above block " + view.finality().lastHeight() + " is final yet: validators with "
                 + (int) (votedLately * PERCENT)
@@ -153,9 +181,7 @@ public final class FinalityAnswers {
                         ? "; enough are online again, and finality resumes with their next votes"
                         : "; newer blocks may be reverted; "
                                 + outlook(view.spec().voting().stall())
-                                + (mayAdministratorsRecover(view)
-                                        ? "; administrators can exclude validators that are lost for good (kindling network recover)"
-                                        : ""));
+                                + "; 'kindling doctor' says what to do");
     }
 
     private static String outlook(Voting.Stall stall) {
@@ -164,7 +190,7 @@ public final class FinalityAnswers {
             case LEAK ->
                 "finality resumes when enough validators are online again, or when the offline ones have lost enough weight";
             case OPERATOR ->
-                "finality resumes when enough validators are online again, or when the operators declare the others permanently offline (kindling network recover)";
+                "finality resumes when enough validators are online again, or when the operators declare the others permanently offline";
         };
     }
 }

@@ -9,14 +9,12 @@ import org.kindling.peer.shell.api.request.RequestRejected;
 
 /** Why no block follows for a while: the newest one is in the future. */
 public final class PauseAnswers {
-    private static final String REMEDY = "if the clock of this machine is behind, correct it; if it was ahead when that"
-            + " block was made, wait: the chain then continues by itself";
 
     private PauseAnswers() {}
 
     /** Empty unless the chain pauses. */
     static Optional<StatusAnswer.Pause> of(PeerView view) {
-        return until(view).map(until -> new StatusAnswer.Pause(until, words(until), REMEDY));
+        return until(view).map(until -> new StatusAnswer.Pause(until, words(until), RemedyAnswers.inOneSentence(view)));
     }
 
     /** The end of the pause; empty if there is none. */
@@ -29,6 +27,6 @@ public final class PauseAnswers {
     }
 
     public static RequestRejected rejection(Instant until) {
-        return ApiError.PAUSED.rejection(until.toString(), words(until) + "; " + REMEDY);
+        return ApiError.PAUSED.rejection(until.toString(), words(until) + "; 'kindling status' says what to do");
     }
 }

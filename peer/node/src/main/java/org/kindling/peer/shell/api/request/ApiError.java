@@ -35,6 +35,10 @@ public enum ApiError {
             detail -> new Problem(409, "private-network", "The network is private", detail),
             "the rules of this network are secret; an administrator invites new members: kindling invite create"),
 
+    TIME_DIFFERS(
+            detail -> new Problem(409, "time-differs", "The peer has another date", detail),
+            "the time of this peer is %s; nothing was confirmed; if that is wrong, correct the clock of its machine and restart the peer",
+            "time"),
     BANNED(
             detail -> new Problem(409, Fault.BANNED.slug(), "The operator has banned this host", detail),
             "%1$s is banned until %2$s; lift the ban first: kindling peers unban %1$s",

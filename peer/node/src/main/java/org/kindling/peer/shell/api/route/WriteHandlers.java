@@ -2,12 +2,15 @@ package org.kindling.peer.shell.api.route;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.link.ManualPeerAnswer;
 import org.kindling.api.status.InstructionAnswer;
 import org.kindling.api.status.MiningAnswer;
+import org.kindling.api.status.StatedTime;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.Instruction;
@@ -17,7 +20,7 @@ import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.protocol.identity.Endpoint;
 
-/** Adds and removes manual peers, starts and stops block production. */
+/** Adds and removes manual peers, starts and stops block production, and confirms the time. */
 public final class WriteHandlers {
     private static final String FRIEND = "{\"endpoint\": \"host:port\"} with where the peer listens";
     private final PeerAccess peer;
@@ -45,7 +48,24 @@ public final class WriteHandlers {
         return take(new Instruction.StopMining()).map(new MiningAnswer(false));
     }
 
-    /** The same four changes under their earlier names. */
+    public Future<StatedTime> confirmTime(RoutingContext context) {
+        Instant stated = Parameters.body(
+                        context, PeerRoutes.CONFIRM_TIME, "{\"time\": \"2030-01-31T12:00:00Z\"} with the present time")
+                .time();
+        return peer.ask(PeerView::unconfirmedTimeMillis).compose(millis -> {
+            Instant own = Instant.ofEpochMilli(millis > 0 ? millis : System.currentTimeMillis());
+            if (Duration.between(own, stated)
+                            .abs()
+                            .compareTo(Duration.ofMillis(Instruction.ConfirmTime.TOLERANCE_MILLIS))
+                    > 0) {
+                throw ApiError.TIME_DIFFERS.rejection(own.toString());
+            }
+            return take(new Instruction.ConfirmTime(OptionalLong.of(stated.toEpochMilli())))
+                    .map(new StatedTime(own));
+        });
+    }
+
+    /** The changes of peers and mining under their earlier names. */
     public Future<InstructionAnswer> instruct(RoutingContext context) {
         String name = context.pathParam("name");
         return take(instruction(context, name)).map(new InstructionAnswer(name));

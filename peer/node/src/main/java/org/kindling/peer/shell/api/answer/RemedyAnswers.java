@@ -1,0 +1,71 @@
+package org.kindling.peer.shell.api.answer;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.kindling.api.chain.FinalitySummary;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Remedy;
+import org.kindling.protocol.Slug;
+
+/** Puts the remedies that the core has chosen into words. */
+final class RemedyAnswers {
+    private RemedyAnswers() {}
+
+    /** Empty if there is nothing to do. */
+    static Optional<List<FinalitySummary.Step>> of(PeerView view) {
+        return Optional.of(view.remedies().stream()
+                        .map(remedy -> new FinalitySummary.Step(
+                                Slug.of(remedy.kind()), words(view, remedy), remedy.validators()))
+                        .toList())
+                .filter(steps -> !steps.isEmpty());
+    }
+
+    static String inOneSentence(PeerView view) {
+        return view.remedies().stream().map(remedy -> words(view, remedy)).collect(Collectors.joining("; "));
+    }
+
+    private static String words(PeerView view, Remedy remedy) {
+        return switch (remedy.kind()) {
+            case WAIT -> "wait: it continues by itself";
+            case CORRECT_CLOCK -> "if the clock of this machine is or was wrong, correct it and restart this peer";
+            case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm-date YYYY-MM-DD";
+            case LINK ->
+                "if other peers run and are not linked to this one, connect them: kindling peers add HOST:PORT";
+            case START_VALIDATORS -> "start the validators that are away again, and leave them on at the same time";
+            case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
+            case TAKE_OVER ->
+                "only if no other machine uses this validator key, and none has later blocks, not even one that is"
+                        + " switched off: restart with 'kindling peer --take-over' and the usual options";
+            case REPLACE_VALIDATOR ->
+                "this key cannot vote for a long time, so "
+                        + (view.finality().isStalled()
+                                ? "leave this peer linked, and exclude the key at the peer of another validator ("
+                                        + exclusion(view, remedy) + " --force)"
+                                : view.spec().membership().isOn()
+                                        ? "end its appointment (kindling member promote KEY --role member --admin-key FILE)"
+                                        : "move its stake to another key (kindling wallet unstake FILE all)");
+            case EXCLUDE ->
+                "last resort (" + exclusion(view, remedy) + "): this splits the network if they only sleep or"
+                        + " are cut off, so ask their owners, and exclude only validators that are lost for good";
+            case FORK ->
+                "if none of this is possible, continue in a new network with all final balances, names and keys:"
+                        + " kindling network fork NAME --out NAME";
+            case REJOIN ->
+                "make no payments; list what differs with 'kindling network conflict OTHER', where OTHER is a data"
+                        + " directory or an export of the other side; agree which side goes on; run 'kindling network rejoin"
+                        + " OTHER' for each peer that changes sides, then restart the remaining ones";
+        };
+    }
+
+    private static String exclusion(PeerView view, Remedy remedy) {
+        boolean needsKeys = view.links().isEmpty() || remedy.kind() == Remedy.Kind.REPLACE_VALIDATOR;
+        return "kindling network recover "
+                + (FinalityAnswers.mayAdministratorsRecover(view) ? "--admin-key FILE" : "--operator FILE")
+                + (needsKeys
+                        ? remedy.validators().stream()
+                                .map(key -> " --exclude " + key.hex())
+                                .collect(Collectors.joining())
+                        : "");
+    }
+}

@@ -18,7 +18,7 @@ final class CommandList implements IHelpSectionRenderer {
             new Task("Run a network", List.of("network", "peer", "tracker", "host", "stop", "backup")),
             new Task("Invite and manage members", List.of("capsule", "invite", "member")),
             new Task("Pay and look up", List.of("wallet", "tx", "block")),
-            new Task("Check a running peer", List.of("status", "doctor", "peers", "confirm-date")),
+            new Task("Check a running peer", List.of("status", "doctor", "peers", "confirm")),
             new Task("Simulate and measure", List.of("compare", "lab", "bench")));
 
     /** The heading of the commands that no task names. */

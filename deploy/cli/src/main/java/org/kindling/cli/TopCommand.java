@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.kindling.cli.bench.BenchCommand;
+import org.kindling.cli.confirm.ConfirmCommand;
 import org.kindling.cli.host.HostCommand;
 import org.kindling.cli.install.ManPagesCommand;
 import org.kindling.cli.install.ShareClassesCommand;
@@ -46,7 +47,7 @@ enum TopCommand {
     WALLET,
     STATUS,
     DOCTOR,
-    CONFIRM_DATE,
+    CONFIRM,
     PEERS,
     BLOCK,
     TX,
@@ -103,7 +104,7 @@ enum TopCommand {
             case WALLET -> WalletCommand.class;
             case STATUS -> StatusCommand.class;
             case DOCTOR -> DoctorCommand.class;
-            case CONFIRM_DATE -> ConfirmDateCommand.class;
+            case CONFIRM -> ConfirmCommand.class;
             case PEERS -> PeersCommand.class;
             case BLOCK -> BlockCommand.class;
             case TX -> TxCommand.class;
@@ -133,7 +134,7 @@ enum TopCommand {
     /** Whether it only sends requests to the API of a peer. */
     boolean isClient() {
         return switch (this) {
-            case STOP, WALLET, STATUS, CONFIRM_DATE, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER -> true;
+            case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
             case INIT, JOIN -> false;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;

@@ -33,6 +33,7 @@ import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
 import org.kindling.api.status.ActivityAnswer;
+import org.kindling.api.status.FirstStartAnswer;
 import org.kindling.api.status.InstructionAnswer;
 import org.kindling.api.status.InstructionRequest;
 import org.kindling.api.status.MiningAnswer;
@@ -125,6 +126,9 @@ public final class PeerRoutes {
 
     public static final ApiRoute<StatedTime, StatedTime> CONFIRM_TIME =
             change(Method.POST, "/v1/time", StatedTime.class, StatedTime.class);
+
+    public static final ApiRoute<Void, FirstStartAnswer> CONFIRM_FIRST_START =
+            change(Method.POST, "/v1/first-start", Void.class, FirstStartAnswer.class);
 
     public static final ApiRoute<Void, MiningAnswer> START_MINING =
             change(Method.POST, "/v1/mining", Void.class, MiningAnswer.class);

@@ -87,9 +87,13 @@ final class RulesIT {
             Patience.until(
                     "finality has stalled",
                     () -> club.read("me", "/v1/finality").path("state").asText().equals("stalled"));
-            assertThat(club.at("me", "status").out()).contains("kindling network recover");
+            assertThat(club.at("me", "status").out())
+                    .containsSubsequence("1. start the validators", "Anna", "last resort", "kindling network recover");
 
-            Club.succeeded(club.admin("network", "recover", "--exclude", club.key("Anna"), "--wait", "final"));
+            assertThat(Club.succeeded(
+                                    club.admin("network", "recover", "--exclude", club.key("Anna"), "--wait", "final"))
+                            .err())
+                    .contains("seen within a day");
 
             club.awaitRole("Anna", "member");
             club.start("Anna");
@@ -98,6 +102,30 @@ final class RulesIT {
             awaitRest(club);
             assertThat(club.read("me", "/v1/finality").path("validatorCount").asInt())
                     .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void theFoundersLaptopMayStopAsSoonAsTheHandoverHasReturned() throws IOException {
+        try (Club club = new Club(directory, "--idle", "1h")) {
+            club.join("Server");
+            club.awaitContact("Server", "synced");
+            Club.succeeded(club.admin("member", "promote", "Server", "--role", "validator", "--wait", "final"));
+
+            CommandOutput removal =
+                    club.admin("member", "revoke", club.key("club/validator-1.wallet"), "--wait", "final");
+            club.stop("me");
+
+            assertThat(Club.succeeded(removal).err()).contains("may be switched off");
+            Club.succeeded(club.at(
+                    "Server",
+                    "wallet",
+                    "send",
+                    club.path("club/founder.wallet"),
+                    "--to",
+                    "Server=1",
+                    "--wait",
+                    "final"));
         }
     }
 

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.localnet.spec.DevKeys;
+import org.kindling.peer.boundary.Voter;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
 
@@ -136,6 +138,38 @@ final class StuckNetworkTest {
                     .hasMessageContaining("lost.json")
                     .satisfies(thrown ->
                             assertThat(((CommandFailed) thrown).exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED));
+        }
+    }
+
+    private static StuckNetwork withOther(Voter.Part part, Voter.Sign sign) {
+        return new StuckNetwork(
+                STUCK.where(),
+                STUCK.operators(),
+                List.of(
+                        STUCK.validators().get(0),
+                        new StuckNetwork.Validator(
+                                new Voter(validator(2), part, part == Voter.Part.LEAVING ? 0 : 100, sign, 0), "kd1")),
+                false);
+    }
+
+    @Test
+    void aLeavingValidatorCanBeExcluded() {
+        StuckNetwork handover = withOther(Voter.Part.LEAVING, Voter.Sign.SEEN_LATELY);
+
+        Recovery.Content content = handover.without(List.of());
+
+        handover.requireObserved(new RecoveryStatement(content, List.of()), List.of());
+        handover.requireNoneRuns(content.absent());
+        assertThat(content.absent()).containsExactly(validator(2));
+        assertThat(handover.mayOnlySleep(content.absent())).isTrue();
+        assertThat(withOther(Voter.Part.LEAVING, Voter.Sign.ABSENT).mayOnlySleep(content.absent()))
+                .isFalse();
+    }
+
+    @Test
+    void aValidatorThatIsLinkedOrVotesElsewhereIsNotLost() {
+        for (Voter.Sign sign : List.of(Voter.Sign.LINKED, Voter.Sign.VOTES_ELSEWHERE)) {
+            assertRefused("--force", () -> withOther(Voter.Part.PRESENT, sign).requireNoneRuns(List.of(validator(2))));
         }
     }
 }

@@ -111,6 +111,14 @@ public sealed interface Instruction {
         }
     }
 
+    /** States that the network has never run; has an effect only during {@link PeerView.HistoryWait#FIRST_START}. */
+    record ConfirmFirstStart() implements Instruction {
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.confirmFirstStart(this);
+        }
+    }
+
     /** Sends Goodbye on all links and persists the address book. */
     record Leave() implements Instruction {
         @Override
@@ -141,6 +149,11 @@ public sealed interface Instruction {
         R unban(Unban instruction);
 
         R leave(Leave instruction);
+
+        /** Programs written for earlier versions never give this instruction. */
+        default R confirmFirstStart(ConfirmFirstStart instruction) {
+            throw new UnsupportedOperationException("confirming a first start");
+        }
 
         /** Programs written for earlier versions never give this instruction. */
         default R confirmTime(ConfirmTime instruction) {

@@ -108,6 +108,12 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
         }
 
         @Override
+        public NoResult confirmFirstStart(Instruction.ConfirmFirstStart instruction) {
+            handlers.ownVotes.confirmFirstStart();
+            return NoResult.DONE;
+        }
+
+        @Override
         public NoResult propose(Instruction.Propose instruction) {
             components.rules.propose(instruction.change());
             return NoResult.DONE;

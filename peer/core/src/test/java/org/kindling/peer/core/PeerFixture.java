@@ -25,6 +25,7 @@ import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -35,6 +36,7 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
@@ -284,7 +286,7 @@ public final class PeerFixture {
                 spec.id(),
                 record(owner(link), home(link)),
                 tip,
-                "other/1",
+                spec.firstRules().isSecondOrLater() ? KnownVersion.addTo("other/1", RuleSet.LATEST_VERSION) : "other/1",
                 now + theirsAheadMillis,
                 seenHost);
     }

@@ -151,6 +151,12 @@ public final class OwnVotes {
                 || isHistoryMissing() && historyWait() == PeerView.HistoryWait.VALIDATORS;
     }
 
+    public void confirmFirstStart() {
+        if (historyWait() == PeerView.HistoryWait.FIRST_START) {
+            history.confirmFirstStart();
+        }
+    }
+
     /** What signing waits for. */
     public PeerView.HistoryWait historyWait() {
         return history.waitsFor(guard.signed());

@@ -59,9 +59,10 @@ public final class SigningHistory {
     private final Discovery discovery;
     private final NetworkSpec spec;
     private final PublicKey self;
-    private final Signatures signatures;
+
     private final long startMillis;
     private final Slot start;
+    private Signatures signatures;
     private boolean isComplete;
     private Slot checked;
     /** The first slot in which those who had voted left no supermajority; genesis before. */
@@ -93,6 +94,10 @@ public final class SigningHistory {
         this.isComplete = isWithoutKnownLoss()
                 && (!recovered.lastSigned().equals(LastSigned.NOTHING)
                         || !hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, start));
+    }
+
+    void confirmFirstStart() {
+        signatures = Signatures.ON_DISK;
     }
 
     private boolean isWithoutKnownLoss() {

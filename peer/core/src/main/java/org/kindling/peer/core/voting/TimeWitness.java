@@ -37,7 +37,9 @@ public final class TimeWitness {
     private final Mempool mempool;
     private long trustedMillis;
     private boolean isMissing;
-    private boolean isDeniedByTracker;
+
+    /** Whether another clock has contradicted the present gap. */
+    private boolean isDenied;
 
     public TimeWitness(Chain chain, Rest rest, Sessions sessions, Mempool mempool) {
         this.chain = chain;
@@ -60,6 +62,7 @@ public final class TimeWitness {
         }
         isMissing = gapMillis(nowMillis) > gapMax && !isWitnessed(nowMillis);
         if (!isMissing) {
+            isDenied = false;
             trustedMillis = nowMillis;
         }
     }
@@ -74,11 +77,12 @@ public final class TimeWitness {
         List<Session> links = sessions.settled().stream()
                 .filter(link -> link.sinceMillis() > trustedMillis)
                 .toList();
-        return links.isEmpty()
-                ? !isDeniedByTracker
-                        && mempool.list(TRANSACTIONS_MAX).stream()
-                                .anyMatch(waiting -> isOfNow(waiting.body(), nowMillis))
-                : links.stream().anyMatch(link -> agrees(link.clockOffsetMillis()));
+        if (!links.isEmpty()) {
+            isDenied = links.stream().noneMatch(link -> agrees(link.clockOffsetMillis()));
+            return !isDenied;
+        }
+        return !isDenied
+                && mempool.list(TRANSACTIONS_MAX).stream().anyMatch(waiting -> isOfNow(waiting.body(), nowMillis));
     }
 
     /** Peers sign their joins and signs of life by themselves, with a height for an expiry. */
@@ -98,8 +102,8 @@ public final class TimeWitness {
         String own = answer.reply().seenHost();
         if (IpAddress.parse(own).filter(IpAddress::isLoopback).isEmpty()
                 && !answer.tracker().contains("//" + own + ":")) {
-            isDeniedByTracker = !agrees(answer.reply().head().content().timeMillis() - nowMillis);
-            trustedMillis = isDeniedByTracker ? trustedMillis : nowMillis;
+            isDenied = !agrees(answer.reply().head().content().timeMillis() - nowMillis);
+            trustedMillis = isDenied ? trustedMillis : nowMillis;
         }
     }
 

@@ -192,6 +192,7 @@ final class Routes {
     private void changes(WriteHandlers changes, BanRoutes bans) {
         serve(PeerRoutes.ADD_PEER, changes::addPeer);
         serve(PeerRoutes.CONFIRM_TIME, changes::confirmTime);
+        serve(PeerRoutes.CONFIRM_FIRST_START, context -> changes.confirmFirstStart());
         serve(PeerRoutes.START_MINING, context -> changes.startMining());
         serve(PeerRoutes.STOP_MINING, context -> changes.stopMining());
         serve(PeerRoutes.INSTRUCT, changes::instruct);

@@ -75,6 +75,16 @@ paths:
         "409": {$ref: "#/components/responses/Problem"}
         "415": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/first-start:
+    post:
+      operationId: confirmFirstStart
+      summary: "Confirm that the network has never run, so that a validator with a copied key makes the first block"
+      security: [{token: []}]
+      responses:
+        "200": {description: "Taken", content: {application/json: {schema: {$ref: "#/components/schemas/FirstStart"}}}}
+        "401": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/peers/known:
     get:
       operationId: knownPeers
@@ -499,6 +509,12 @@ components:
         kind: {type: string, enum: [wait, correct-clock, confirm-clock, link, start-validators, check-validators, take-over, replace-validator, exclude, fork, rejoin], description: "the steps from take-over on cannot be undone"}
         words: {type: string}
         validators: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "those that it concerns"}
+      additionalProperties: false
+    FirstStart:
+      type: object
+      required: [wasAwaited]
+      properties:
+        wasAwaited: {type: boolean, description: "false if the peer did not wait for this, so that nothing has changed"}
       additionalProperties: false
     StatedTime:
       type: object

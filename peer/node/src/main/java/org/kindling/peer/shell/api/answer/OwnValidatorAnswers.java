@@ -39,10 +39,10 @@ final class OwnValidatorAnswers {
         HISTORY_UNKNOWN(
                 "its data directory has no block, and nothing shows that this key has never signed",
                 "if the network has run before, start its data directory or a backup of it, or link to a member's peer"
-                        + " (kindling peers add HOST:PORT). Only if it has never run, start this peer again with --take-over"),
+                        + " (kindling peers add HOST:PORT). Only if it has never run: kindling confirm first-start"),
         TIME_UNCONFIRMED(
                 "its newest block is long ago, and nothing confirms the date of this machine",
-                "if that date is right: kindling confirm-date YYYY-MM-DD; otherwise correct it, and restart this peer"),
+                "if that date is right: kindling confirm date YYYY-MM-DD; otherwise correct it, and restart this peer"),
         HISTORY_NEEDS_OPERATOR(
                 "its data directory does not know what the key has signed, and no other validator does, because its votes"
                         + " alone decide",

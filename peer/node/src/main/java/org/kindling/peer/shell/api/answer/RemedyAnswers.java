@@ -29,14 +29,16 @@ final class RemedyAnswers {
         return switch (remedy.kind()) {
             case WAIT -> "wait: it continues by itself";
             case CORRECT_CLOCK -> "if the clock of this machine is or was wrong, correct it and restart this peer";
-            case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm-date YYYY-MM-DD";
+            case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm date YYYY-MM-DD";
             case LINK ->
                 "if other peers run and are not linked to this one, connect them: kindling peers add HOST:PORT";
             case START_VALIDATORS -> "start the validators that are away again, and leave them on at the same time";
             case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
             case TAKE_OVER ->
-                "only if no other machine uses this validator key, and none has later blocks, not even one that is"
-                        + " switched off: restart with 'kindling peer --take-over' and the usual options";
+                view.ownValidator().historyWait() == PeerView.HistoryWait.FIRST_START
+                        ? "only if this network has never run, on any machine: kindling confirm first-start"
+                        : "only if no other machine uses this validator key, and none has later blocks, not even one that is"
+                                + " switched off: restart with 'kindling peer --take-over' and the usual options";
             case REPLACE_VALIDATOR ->
                 "this key cannot vote for a long time, so "
                         + (view.finality().isStalled()

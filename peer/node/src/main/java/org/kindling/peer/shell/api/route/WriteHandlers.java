@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.link.ManualPeerAnswer;
+import org.kindling.api.status.FirstStartAnswer;
 import org.kindling.api.status.InstructionAnswer;
 import org.kindling.api.status.MiningAnswer;
 import org.kindling.api.status.StatedTime;
@@ -20,7 +21,7 @@ import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.protocol.identity.Endpoint;
 
-/** Adds and removes manual peers, starts and stops block production, and confirms the time. */
+/** Adds and removes manual peers, starts and stops block production, and passes on what the operator confirms. */
 public final class WriteHandlers {
     private static final String FRIEND = "{\"endpoint\": \"host:port\"} with where the peer listens";
     private final PeerAccess peer;
@@ -63,6 +64,11 @@ public final class WriteHandlers {
             return take(new Instruction.ConfirmTime(OptionalLong.of(stated.toEpochMilli())))
                     .map(new StatedTime(own));
         });
+    }
+
+    public Future<FirstStartAnswer> confirmFirstStart() {
+        return peer.ask(view -> view.ownValidator().historyWait() == PeerView.HistoryWait.FIRST_START)
+                .compose(isAwaited -> take(new Instruction.ConfirmFirstStart()).map(new FirstStartAnswer(isAwaited)));
     }
 
     /** The changes of peers and mining under their earlier names. */

@@ -1,4 +1,4 @@
-package org.kindling.cli;
+package org.kindling.cli.confirm;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,9 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code kindling confirm-date}: the operator's word that the clock of a validator is right. */
+/** {@code kindling confirm date}: the operator's word that the clock of a validator is right. */
 @Command(
-        name = "confirm-date",
+        name = "date",
         description = {
             "Confirm today's date to a validator that was switched off for long.",
             "A validator cannot tell a long break from a wrong clock, and a block in the future stops the network until then."
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = {
-            "  kindling confirm-date 2030-01-31 --data me",
+            "  kindling confirm date 2030-01-31 --data me",
             "",
             "Needed only if 'kindling status' asks for it: another peer, a tracker, a phone or a payment does the same."
         })

@@ -1,0 +1,40 @@
+package org.kindling.cli.confirm;
+
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.status.FirstStartAnswer;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.TokenOption;
+import org.kindling.cli.support.Printer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code kindling confirm first-start}: the operator's word that a network has no blocks anywhere. */
+@Command(
+        name = "first-start",
+        description = {
+            "Confirm to a validator with a copied key that its network has never run.",
+            "If it has run, on any machine, this starts a second history without the earlier payments."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = {"  kindling confirm first-start --data me", "", "Needed only if 'kindling status' asks for it."})
+final class ConfirmFirstStartCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Mixin
+    private PeerOption peer;
+
+    @Mixin
+    private TokenOption token;
+
+    @Override
+    public void run() {
+        FirstStartAnswer answer = peer.query(token, client -> client.call(PeerRoutes.CONFIRM_FIRST_START.at()));
+        printer.result(
+                answer,
+                answer.wasAwaited()
+                        ? "confirmed; the validator begins within about ten slots"
+                        : "nothing was changed: the peer does not wait for this; see 'kindling status'");
+    }
+}

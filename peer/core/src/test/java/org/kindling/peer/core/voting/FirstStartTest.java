@@ -1,0 +1,47 @@
+package org.kindling.peer.core.voting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.kindling.peer.core.voting.LoneValidator.running;
+import static org.kindling.peer.core.voting.LoneValidator.signedWithin;
+import static org.kindling.peer.core.voting.LoneValidator.spec;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.core.PeerFixture;
+
+/** The only validator starts with an empty disk, an hour after its network was created. */
+final class FirstStartTest {
+    private static PeerFixture started(RecoveredState.Signatures signatures) {
+        return running(new PeerFixture(
+                spec(1), RecoveredState.nothing().with(LastSigned.NOTHING, signatures), id -> Optional.empty()));
+    }
+
+    @Test
+    void withEvidenceItBeginsByItself() {
+        assertThat(signedWithin(20, started(RecoveredState.Signatures.ON_DISK))).isNotEmpty();
+    }
+
+    @Test
+    void withoutEvidenceItWaitsForItsOperatorEvenIfAPeerWithoutBlocksIsLinked() {
+        PeerFixture copy = started(RecoveredState.Signatures.UNKNOWN);
+        copy.linked(1);
+        assertThat(signedWithin(100, copy)).isEmpty();
+
+        copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
+
+        assertThat(signedWithin(20, copy)).isNotEmpty();
+    }
+
+    @Test
+    void aKeyThatIsKnownToHaveSignedHasNoFirstStart() {
+        PeerFixture lost = started(RecoveredState.Signatures.MISSING);
+
+        lost.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
+
+        assertThat(signedWithin(100, lost)).isEmpty();
+    }
+}

@@ -1,0 +1,115 @@
+package org.kindling.peer.core.voting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.kindling.peer.core.voting.LoneValidator.DAY;
+import static org.kindling.peer.core.voting.LoneValidator.advice;
+import static org.kindling.peer.core.voting.LoneValidator.pay;
+import static org.kindling.peer.core.voting.LoneValidator.running;
+import static org.kindling.peer.core.voting.LoneValidator.signedWithin;
+import static org.kindling.peer.core.voting.LoneValidator.spec;
+
+import java.util.OptionalLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.core.PeerFixture;
+
+/** The only validator finds its clock far beyond its newest block. */
+final class TimeWitnessTest {
+    private static final long YEAR = 365 * DAY;
+
+    private final PeerFixture before = running(PeerFixture.inNewNetwork(spec(1)));
+
+    @BeforeEach
+    void makeBlocks() {
+        assertThat(signedWithin(10, before)).isNotEmpty();
+    }
+
+    private static void confirm(PeerFixture peer, OptionalLong millis) {
+        peer.step(new Event.Instructed(new Instruction.ConfirmTime(millis)));
+    }
+
+    @Test
+    void aNightNeedsNoWitness() {
+        assertThat(signedWithin(10, running(before.restarted(DAY / 2)))).isNotEmpty();
+    }
+
+    @Test
+    void itSignsOnlyAfterItsOperatorHasNamedTheSameDate() {
+        PeerFixture later = running(before.restarted(YEAR));
+
+        confirm(later, OptionalLong.of(before.now));
+        assertThat(signedWithin(20, later)).isEmpty();
+        assertThat(advice(later)).containsExactly(Remedy.Kind.CORRECT_CLOCK, Remedy.Kind.CONFIRM_CLOCK);
+
+        confirm(later, OptionalLong.of(later.now));
+        assertThat(signedWithin(10, later)).isNotEmpty();
+        assertThat(advice(later)).isEmpty();
+    }
+
+    @Test
+    void aLinkFromBeforeAJumpOfTheClockIsNoWitness() {
+        before.linked(1);
+
+        before.pass(YEAR);
+
+        assertThat(signedWithin(20, before)).isEmpty();
+    }
+
+    @Test
+    void aPeerWithTheSameTimeIsAWitness() {
+        PeerFixture later = running(before.restarted(YEAR));
+
+        later.linked(1);
+
+        assertThat(signedWithin(10, later)).isNotEmpty();
+    }
+
+    @Test
+    void onlyAPaymentOfTheSameTimeIsAWitness() {
+        PeerFixture later = running(before.restarted(YEAR));
+
+        pay(later, before.now);
+        assertThat(signedWithin(10, later)).isEmpty();
+
+        pay(later, later.now);
+        assertThat(signedWithin(10, later)).isNotEmpty();
+    }
+
+    @Test
+    void aPeerWithAnotherTimeOutweighsAPaymentAlsoAfterItHasLeft() {
+        PeerFixture later = running(before.restarted(YEAR));
+        later.theirsAheadMillis = -YEAR;
+        LinkId link = later.linked(1);
+
+        pay(later, later.now);
+        later.step(new Event.Disconnected(link, "the cable"));
+
+        assertThat(signedWithin(10, later)).isEmpty();
+    }
+
+    @Test
+    void aWalletThatTellsNoTimeVouchesForWeeksButNotForAYear() {
+        PeerFixture weeks = running(before.restarted(30 * DAY));
+        PeerFixture year = running(before.restarted(YEAR));
+
+        confirm(weeks, OptionalLong.empty());
+        confirm(year, OptionalLong.empty());
+
+        assertThat(signedWithin(10, weeks)).isNotEmpty();
+        assertThat(signedWithin(10, year)).isEmpty();
+    }
+
+    @Test
+    void aFinalBlockInTheFarFutureLeadsToAFork() {
+        PeerFixture ahead = running(before.restarted(YEAR));
+        confirm(ahead, OptionalLong.of(ahead.now));
+        signedWithin(10, ahead);
+
+        assertThat(advice(running(ahead.restarted(-YEAR))))
+                .containsExactly(Remedy.Kind.CORRECT_CLOCK, Remedy.Kind.FORK);
+    }
+}

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
@@ -47,7 +46,6 @@ final class ClubCommands {
     private final Treasury treasury;
     private final List<Invitation> invitations = new ArrayList<>();
     private final Map<String, Long> outcomes = new TreeMap<>();
-    private final Set<PublicKey> excluded = new TreeSet<>();
     private Optional<Decision> previous = Optional.empty();
 
     /** @param role empty for a removal */
@@ -257,10 +255,7 @@ final class ClubCommands {
             note(rules + " is approved");
         }
 
-        /**
-         * The excluded ones may return here, so they must be too few to make another branch final, also one on which
-         * an earlier statement has excluded others.
-         */
+        /** The excluded ones may return here, so they must be too few to make another branch final. */
         private void recover() {
             List<PeerView.Validator> all = view.turnout(Recovery.ABSENT_MAX).heaviest();
             List<PublicKey> silent = all.stream()
@@ -268,12 +263,7 @@ final class ClubCommands {
                     .map(PeerView.Validator::key)
                     .sorted()
                     .toList();
-            long fewest = all.stream()
-                    .map(PeerView.Validator::key)
-                    .filter(key -> silent.contains(key) || !excluded.contains(key))
-                    .count();
-            if (view.finality().isStalled() && !silent.isEmpty() && silent.size() < Forecast.needed((int) fewest)) {
-                excluded.addAll(silent);
+            if (view.finality().isStalled() && !silent.isEmpty() && silent.size() < Forecast.needed(all.size())) {
                 Recovery.Content content =
                         new Recovery.Content(view.network(), club.spec().rulesId(), view.finalInBlocks(), silent);
                 List<KeyPair> approvers = approvers(/* isCritical= */ true);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
         name = "lab",
         description = "Run failure scenarios on simulated networks, in virtual time and reproducibly.",
         mixinStandardHelpOptions = true,
-        subcommands = {LabRunCommand.class},
+        subcommands = {LabRunCommand.class, LabSearchCommand.class},
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling lab list",

@@ -28,6 +28,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -73,6 +74,12 @@ public final class LabDisk implements Archive {
     private @Nullable LastSigned recorded = LastSigned.NOTHING;
 
     private long recordedNanos;
+
+    /** What it means that no signature is on this disk: a first start, unless the keys are copies. */
+    private Signatures withoutSignature = Signatures.ON_DISK;
+
+    /** The incarnation that starts with {@code --take-over}; 0 for none. */
+    private int takeOverAt;
 
     LabDisk(Simulation simulation, LabPeer owner) {
         this.simulation = simulation;
@@ -186,6 +193,42 @@ public final class LabDisk implements Archive {
         simulation.faultCounts().count("disk-lost");
     }
 
+    /** Replaces the disk of a stopped peer by an empty one, and its keys by copies from before their first start. */
+    public void startFromCopiedKeys() {
+        lose();
+        recorded = LastSigned.NOTHING;
+        withoutSignature = Signatures.UNKNOWN;
+        takeOverAt = 0;
+    }
+
+    /** Lets the next start have {@code --take-over}. */
+    public void takeOver() {
+        takeOverAt = owner.incarnation() + 1;
+        synced.signed = synced.signed.withoutTwin();
+        recorded = recorded == null ? null : recorded.withoutTwin();
+    }
+
+    /** Gives a stopped peer the blocks of the other side of a conflict, as {@code network rejoin} does. */
+    public void replaceLedger(List<Block> blocks, Checkpoint lastFinal) {
+        SyncedContent next = new SyncedContent();
+        blocks.forEach(block -> next.blocks.put(block.id(), block));
+        next.lastFinal = new LastFinal(lastFinal, Optional.empty());
+        next.book = synced.book;
+        next.sequence = synced.sequence;
+        next.signed = synced.signed;
+        replace(next);
+    }
+
+    private Signatures signatures(LastSigned elsewhere) {
+        if (takeOverAt > 0 && takeOverAt == owner.incarnation()) {
+            return Signatures.ABANDONED;
+        }
+        if (synced.signed.isBehind(elsewhere)) {
+            return Signatures.MISSING;
+        }
+        return synced.signed.equals(LastSigned.NOTHING) ? withoutSignature : Signatures.ON_DISK;
+    }
+
     private void replace(SyncedContent other) {
         Check.argument(!owner.isAlive(), "%s is running", owner);
         synced = other;
@@ -220,7 +263,7 @@ public final class LabDisk implements Archive {
                 synced.signed.and(elsewhere),
                 Optional.ofNullable(synced.lastFinal),
                 List.copyOf(synced.certificates),
-                synced.signed.isBehind(elsewhere) ? Signatures.MISSING : Signatures.ON_DISK,
+                signatures(elsewhere),
                 synced.dropped,
                 synced.proposals);
     }

@@ -234,6 +234,20 @@ public final class LabPeer {
         }
     }
 
+    /** Resumes a peer whose whole machine has slept, so that its clock jumps. */
+    public void wakeAfter(Duration sleep) {
+        resume();
+        deliver(new Event.ClockJumped(sleep.toMillis()));
+    }
+
+    /** Changes the configuration of a stopped peer, apart from its node key. */
+    public void reconfigure(PeerPlan other) {
+        Check.argument(actor == null, "peer %s is running", index);
+        simulation.network().unregister(this);
+        plan = other;
+        simulation.network().register(this);
+    }
+
     /** Moves a running peer to another address, as a laptop does: the other ends of its links do not notice. */
     void move(Endpoint endpoint) {
         simulation.network().unregister(this);

@@ -44,6 +44,13 @@ public final class Invariants {
                 new PunchesOnTarget());
     }
 
+    /** The same for honest peers, without INV-011, for a run that judges conflicts by itself. */
+    public static List<Invariant> exceptFinality(NetworkSpec spec, List<Address> addresses, FaultCounts faultCounts) {
+        return all(spec, addresses, node -> true, faultCounts).stream()
+                .filter(invariant -> !(invariant instanceof FinalStaysFinal))
+                .toList();
+    }
+
     /** Finds the steps in which a peer changes its tip. */
     static final class NewTips {
         private NewTips() {}

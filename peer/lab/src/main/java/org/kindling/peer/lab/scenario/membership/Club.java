@@ -33,7 +33,7 @@ import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 
 /** The machines and keys of a simulated network with members. */
-final class Club {
+public final class Club {
     /** Transactions in a mempool. Rationale: few enough that a step can fill it. */
     static final int MEMPOOL_MAX = 400;
 
@@ -95,18 +95,21 @@ final class Club {
                 .toList();
     }
 
-    private static KeyPair key(String name) {
+    /** The same key for the same name. */
+    public static KeyPair key(String name) {
         return KeyPair.fromSeed(Hash.tagged(Domain.DEV_KEY, name.getBytes(StandardCharsets.UTF_8))
                 .bytes());
     }
 
-    static Invitation invitation(NetworkSpec spec, KeyPair key, MemberRole role, int uses, List<KeyPair> approvers) {
+    public static Invitation invitation(
+            NetworkSpec spec, KeyPair key, MemberRole role, int uses, List<KeyPair> approvers) {
         Grant.Content content = new Grant.Content(spec.id(), key.publicKey(), role, uses, LAST, "");
         return new Invitation(
                 spec.membership().secret(), key.seed(), new Grant(content, approvals(approvers, content::sign)));
     }
 
-    static List<Recovery.Approval> approvals(List<KeyPair> approvers, Function<KeyPair, Recovery.Approval> signature) {
+    public static List<Recovery.Approval> approvals(
+            List<KeyPair> approvers, Function<KeyPair, Recovery.Approval> signature) {
         return approvers.stream()
                 .map(signature)
                 .sorted(Comparator.comparing(Recovery.Approval::operator))
@@ -188,7 +191,7 @@ final class Club {
                 || ledger.memberKey(machine.plan().validator().publicKey()).isAwaited();
     }
 
-    static PeerView view(LabPeer running) {
+    public static PeerView view(LabPeer running) {
         return running.view().orElseThrow();
     }
 

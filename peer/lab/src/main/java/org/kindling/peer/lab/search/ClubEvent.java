@@ -1,0 +1,110 @@
+package org.kindling.peer.lab.search;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.protocol.Printable;
+import org.kindling.protocol.Slug;
+
+/**
+ * One event in a small club, written as {@code sleep} or {@code sleep:2}.
+ *
+ * @param machine the one to or at which it happens, modulo the number of machines; 0 is the founder's
+ */
+public record ClubEvent(Kind kind, int machine) {
+
+    static final int MACHINES_MAX = 4;
+
+    private static final int FOUNDER = 0;
+    private static final int SECOND = 1;
+    private static final Pattern TEXT = Pattern.compile("([a-z-]+)(?::([0-3]))?");
+
+    /** What can happen. A command is given at the next machine that runs, if the named one does not. */
+    public enum Kind {
+        /** The machine sleeps, or wakes if it does. */
+        SLEEP(FOUNDER),
+        /** All machines are off for three weeks and get new addresses; this one stays off. */
+        OFF(SECOND),
+        /** The machine takes a payment while the others are off; then they do so while it is off. */
+        ALONE(FOUNDER),
+        /** Half of the machines, from this one on, lose the others and the tracker. Each side takes a payment. */
+        SPLIT(FOUNDER),
+        /** The machine starts with a clock that is a year ahead. */
+        AHEAD(FOUNDER),
+        /** The same with a clock that is a year behind. */
+        BEHIND(FOUNDER),
+        PAY(FOUNDER),
+        /** The next machine that is no validator becomes one. */
+        APPOINT(SECOND),
+        /** The validator is removed, and its machine is switched off for good when the command returns. */
+        REMOVE(FOUNDER),
+        /** Wherever a payment does not become final, the silent validators are excluded with {@code --force}. */
+        EXCLUDE(FOUNDER),
+        /** Two members exchange their names. */
+        RENAME(FOUNDER),
+        /** An account replaces its key, and has a member as its second signer. */
+        CHANGE_KEY(FOUNDER),
+        /** The administrators start the recovery of that account, which takes 14 days. */
+        RECOVER_KEY(FOUNDER),
+        RENEW_SECRET(FOUNDER),
+        /** The machine starts with an empty disk and keys that were copied before its first start. */
+        RESTORE(FOUNDER),
+        /** A fork is founded and started; the old network goes on. */
+        FORK(FOUNDER),
+        /** The validator becomes an ordinary member, and its machine runs on. */
+        DEMOTE(SECOND),
+        /** The member that is a second signer is removed. */
+        EXPEL(FOUNDER),
+        /** The machine and its keys are lost for good. */
+        LOSE(SECOND),
+        /** A stall goes on for 100 seconds, after which it counts as long. */
+        LINGER(FOUNDER),
+        /** The operator follows the advice of each running peer. */
+        ADVICE(FOUNDER),
+        /** All machines that are not lost run and reach each other again. */
+        HEAL(FOUNDER);
+
+        private final int usualMachine;
+
+        Kind(int usualMachine) {
+            this.usualMachine = usualMachine;
+        }
+    }
+
+    /** The events of which all short sequences are explored. */
+    static List<ClubEvent> basic() {
+        return EnumSet.range(Kind.SLEEP, Kind.FORK).stream()
+                .map(kind -> new ClubEvent(kind, kind.usualMachine))
+                .toList();
+    }
+
+    /** Any event at any machine. Rationale for more of {@code heal}: otherwise most commands would meet a stall. */
+    static ClubEvent draw(SplittableRandom random) {
+        int drawn = random.nextInt(Kind.values().length + 2);
+        return new ClubEvent(
+                drawn < Kind.values().length ? Kind.values()[drawn] : Kind.HEAL, random.nextInt(MACHINES_MAX));
+    }
+
+    /** @throws IllegalArgumentException if this is no event */
+    public static ClubEvent parse(String text) {
+        Matcher parts = TEXT.matcher(text.strip());
+        for (Kind kind : Kind.values()) {
+            if (parts.matches() && Slug.of(kind).equals(parts.group(1))) {
+                return new ClubEvent(
+                        kind, parts.group(2) == null ? kind.usualMachine : Integer.parseInt(parts.group(2)));
+            }
+        }
+        throw new IllegalArgumentException("'" + Printable.line(text) + "' is no event; the events are "
+                + Stream.of(Kind.values()).map(Slug::of).collect(Collectors.joining(", "))
+                + ", each with an optional machine from 0 to 3, as in sleep:2");
+    }
+
+    @Override
+    public String toString() {
+        return Slug.of(kind) + (machine == kind.usualMachine ? "" : ":" + machine);
+    }
+}

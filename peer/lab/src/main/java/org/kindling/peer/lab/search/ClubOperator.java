@@ -1,0 +1,268 @@
+package org.kindling.peer.lab.search;
+
+import static org.kindling.peer.lab.scenario.membership.Club.view;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.Voter;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.membership.MemberRole;
+
+/**
+ * Does what {@code status} and {@code doctor} advise: the first of {@link PeerView#remedies} whose condition holds.
+ *
+ * <p>It knows what people know, such as the date and which machines are gone for good. It cannot end an outage early,
+ * and adds no link by hand, because peers that reach a tracker must find each other.
+ */
+final class ClubOperator {
+
+    /** How long the same advice must stand before a step is taken that cannot be undone. */
+    static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private final SmallClub club;
+    private final MemberCommands commands;
+    private final FinalBlocks finals;
+    private final Map<LabPeer, Reading> readings = new HashMap<>();
+    private final Set<PublicKey> retired = new HashSet<>();
+    private final Set<LabPeer> leaving = new HashSet<>();
+    private boolean hasForked;
+
+    private record Reading(List<Remedy> remedies, Instant since) {}
+
+    private enum Outcome {
+        DONE,
+        /** The step takes time, or other people. */
+        PENDING,
+        /** Its condition does not hold, or it has not helped. */
+        NEXT
+    }
+
+    ClubOperator(SmallClub club, MemberCommands commands, FinalBlocks finals) {
+        this.club = club;
+        this.commands = commands;
+        this.finals = finals;
+    }
+
+    /** Whether the club has gone on in a new network. */
+    boolean hasForked() {
+        return hasForked;
+    }
+
+    /** The validator of this machine is being removed. */
+    void expectRemoval(LabPeer machine) {
+        leaving.add(machine);
+    }
+
+    /**
+     * Switches off for good each machine at which {@code member revoke --wait final} returns now.
+     *
+     * @return whether no running machine waits for that
+     */
+    boolean retireRemoved() {
+        for (LabPeer machine : club.running()) {
+            PublicKey key = SmallClub.validatorOf(machine);
+            if (leaving.contains(machine) && mayStop(view(machine), key)) {
+                leaving.remove(machine);
+                retired.add(key);
+                club.count("validator-retired");
+                club.lose(machine);
+            }
+        }
+        return leaving.stream().noneMatch(SmallClub::runs);
+    }
+
+    private static boolean mayStop(PeerView view, PublicKey validator) {
+        return view.membership().refusal().isPresent()
+                || view.memberKey(validator).role().isEmpty()
+                        && view.exit(validator).stage() == PeerView.Exit.Stage.DONE
+                        && SmallClub.blocksOf(view).stream()
+                                .filter(block ->
+                                        !block.height().isAbove(view.finality().lastHeight()))
+                                .flatMap(block -> block.transactions().stream())
+                                .anyMatch(transaction -> transaction.body().payload()
+                                                instanceof Payload.ChangeMember decision
+                                        && decision.change().content().member().equals(validator)
+                                        && decision.change().content().role().isEmpty());
+    }
+
+    private static String adviceAt(LabPeer machine) {
+        return view(machine).remedies().stream()
+                .map(remedy -> Slug.of(remedy.kind()))
+                .toList()
+                .toString();
+    }
+
+    /** @return whether it has done anything */
+    boolean followAdvice() {
+        retireRemoved();
+        boolean hasActed = false;
+        for (LabPeer machine : club.running()) {
+            hasActed |= !hasForked && followAdviceOf(machine);
+        }
+        return hasActed;
+    }
+
+    private boolean followAdviceOf(LabPeer machine) {
+        List<Remedy> remedies = view(machine).remedies();
+        Reading reading = readings.get(machine);
+        if (reading == null || !reading.remedies().equals(remedies) || !club.isWhole()) {
+            reading = new Reading(remedies, club.simulation().now());
+            readings.put(machine, reading);
+            club.note(status(machine));
+        }
+        expectExclusionLast(machine, remedies);
+        boolean hasLasted = !club.simulation().now().isBefore(reading.since().plus(PATIENCE));
+        for (Remedy remedy : remedies) {
+            Outcome outcome = take(remedy, machine, hasLasted);
+            if (outcome == Outcome.DONE) {
+                club.note("the operator has followed '" + Slug.of(remedy.kind()) + "' at " + machine);
+                club.count("remedy-" + Slug.of(remedy.kind()));
+                readings.clear();
+            }
+            if (outcome != Outcome.NEXT) {
+                return outcome == Outcome.DONE;
+            }
+        }
+        return false;
+    }
+
+    static String status(LabPeer machine) {
+        PeerView view = view(machine);
+        return machine + ": head " + view.head().height() + ", final "
+                + view.finality().lastHeight() + ", links " + view.links().size() + ", advice " + adviceAt(machine);
+    }
+
+    private void expectExclusionLast(LabPeer machine, List<Remedy> remedies) {
+        Set<PublicKey> toStart = new HashSet<>();
+        for (Remedy remedy : remedies) {
+            if (remedy.kind() == Remedy.Kind.START_VALIDATORS) {
+                toStart.addAll(remedy.validators());
+            } else if (remedy.kind() == Remedy.Kind.EXCLUDE && !toStart.containsAll(remedy.validators())) {
+                club.fail(ClubProperty.ADVICE, machine + " advises to exclude validators before starting them");
+            }
+        }
+    }
+
+    private Outcome take(Remedy remedy, LabPeer machine, boolean hasLasted) {
+        return switch (remedy.kind()) {
+            case WAIT, CHECK_VALIDATORS -> Outcome.PENDING;
+            case CORRECT_CLOCK -> doIf(club.hasWrongClock(machine), () -> club.setClock(machine, Duration.ZERO));
+            case CONFIRM_CLOCK ->
+                doIf(
+                        !club.hasWrongClock(machine),
+                        () -> club.simulation()
+                                .instruct(
+                                        machine,
+                                        new Instruction.ConfirmTime(OptionalLong.of(
+                                                club.simulation().now().toEpochMilli()))));
+            case LINK, START_VALIDATORS -> hasLasted && club.isLinked() ? Outcome.NEXT : Outcome.PENDING;
+            case TAKE_OVER -> doIf(hasLatestBlocks(machine), () -> club.restart(machine, machine.disk()::takeOver));
+            case REPLACE_VALIDATOR -> hasLasted ? replace(machine) : Outcome.PENDING;
+            case EXCLUDE -> exclude(machine, remedy.validators());
+            case FORK -> hasLasted ? fork(machine) : Outcome.PENDING;
+            case REJOIN -> club.isWhole() && finals.unreported().isEmpty() ? rejoin() : Outcome.PENDING;
+        };
+    }
+
+    private static Outcome doIf(boolean condition, Runnable step) {
+        if (!condition) {
+            return Outcome.NEXT;
+        }
+        step.run();
+        return Outcome.DONE;
+    }
+
+    private boolean hasLatestBlocks(LabPeer machine) {
+        return club.running().stream()
+                .noneMatch(other -> view(other)
+                        .finality()
+                        .lastHeight()
+                        .isAbove(view(machine).head().height()));
+    }
+
+    private Outcome replace(LabPeer machine) {
+        List<PublicKey> key = List.of(SmallClub.validatorOf(machine));
+        for (LabPeer other : club.running()) {
+            PeerView view = view(other);
+            if (!view.finality().isStalled() && commands.decide(other, key.get(0), Optional.of(MemberRole.MEMBER))) {
+                return Outcome.DONE;
+            }
+            if (view.finality().isStalled() && Voter.suffice(view.voters(), key)) {
+                commands.exclude(other, key);
+                return Outcome.DONE;
+            }
+        }
+        return Outcome.NEXT;
+    }
+
+    private Outcome exclude(LabPeer machine, List<PublicKey> validators) {
+        for (PublicKey validator : validators) {
+            if (!club.isLost(validator) && SmallClub.isLinked(machine, club.machineOf(validator))) {
+                club.fail(
+                        ClubProperty.ADVICE,
+                        machine + " advises to exclude " + club.machineOf(validator) + ", to which it is linked");
+            }
+        }
+        if (retired.containsAll(validators) && !finals.hasDiverged() && !finals.hasLostBlocks()) {
+            club.fail(ClubProperty.ADVICE, "finality needs a validator that was told that it may stop");
+        }
+        return doIf(validators.stream().allMatch(club::isLost), () -> commands.exclude(machine, validators));
+    }
+
+    private Outcome fork(LabPeer machine) {
+        boolean hasValidator = view(machine).voters().stream()
+                .anyMatch(voter -> voter.stake() > 0
+                        && !club.isLost(voter.key())
+                        && view(club.machineOf(voter.key())).ownValidator().silentUntilMillis() == 0);
+        if (hasValidator && !finals.hadTwoClocksAhead()) {
+            club.fail(ClubProperty.ADVICE, machine + " advises a fork, although a validator is left");
+        }
+        ForkCheck.run(club, machine);
+        hasForked = true;
+        return Outcome.DONE;
+    }
+
+    /** The side with more machines goes on. */
+    private Outcome rejoin() {
+        if (!finals.hasDiverged()) {
+            club.fail(ClubProperty.CONFLICT_REPORTED, "a peer reports a conflict that does not exist");
+        }
+        LabPeer kept = Collections.min(
+                club.machines(),
+                Comparator.comparingInt(
+                        (LabPeer machine) -> opponentsOf(machine).isEmpty()
+                                ? Integer.MAX_VALUE
+                                : opponentsOf(machine).size()));
+        List<LabPeer> others = opponentsOf(kept);
+        List<Block> blocks = SmallClub.blocksOf(view(kept));
+        Checkpoint last = view(kept).finalInBlocks();
+        club.note(others + " rejoin " + kept);
+        club.machines().forEach(club::stop);
+        others.forEach(machine -> machine.disk().replaceLedger(blocks, last));
+        club.heal();
+        return Outcome.DONE;
+    }
+
+    private List<LabPeer> opponentsOf(LabPeer machine) {
+        return club.machines().stream()
+                .filter(other -> finals.contradict(machine, other))
+                .toList();
+    }
+}

@@ -1,0 +1,25 @@
+package org.kindling.peer.lab.search;
+
+/** What must hold in every history of a small club (docs/invariants.md). */
+public enum ClubProperty {
+    /** The invariants of every simulated run. */
+    INVARIANTS,
+    /** Contradicting blocks become final only where the documentation names that risk. */
+    ONE_HISTORY,
+    /** One wrong clock makes no future block final. */
+    CLOCK,
+    /** Both sides report a conflict, and no peer reports one that does not exist. */
+    CONFLICT_REPORTED,
+    /** An advised step is needed, and a machine may stop when a command says so. */
+    ADVICE,
+    /** Peers link and agree, and what they accepted becomes final, with no input but the advised remedies. */
+    CONVERGENCE,
+    /** Proof files, links and saved wallets accept what is final. */
+    GENUINE_PROOFS,
+    /** They accept nothing else. */
+    FORGED_PROOFS,
+    /** Exactly the present keys of present members may read. */
+    READING,
+    /** A fork has the balances, members, names and keys of the old network. */
+    FORK
+}

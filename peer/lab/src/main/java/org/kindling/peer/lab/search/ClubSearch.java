@@ -1,0 +1,110 @@
+package org.kindling.peer.lab.search;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.peer.lab.model.RandomStreams;
+import org.kindling.protocol.ledger.Voting;
+
+/** Makes the histories of small clubs, runs them on all cores, and shrinks those that break a property. */
+public final class ClubSearch {
+
+    /** For each property. Rationale: one fault fails thousands of histories, and shrinking one takes many runs. */
+    public static final int FINDINGS_MAX = 5;
+
+    private static final int BATCH = 256;
+
+    /** A broken property, and the smallest history that was found to break it. */
+    public record Finding(ClubProperty property, String failure, ClubHistory history) {}
+
+    /**
+     * @param failed number of histories that broke a property
+     * @param counts how often each fault, remedy and check occurred
+     */
+    public record Result(int histories, int failed, long steps, Map<String, Long> counts, List<Finding> findings) {}
+
+    private ClubSearch() {}
+
+    /**
+     * All sequences of so many basic events. The stall rules take turns, so that all events but one meet each rule, and
+     * as many consecutive seeds as there are rules give each sequence with each rule.
+     */
+    public static Stream<ClubHistory> all(int length, int validators, List<Voting.Stall> stalls, long seed) {
+        List<ClubEvent> basic = ClubEvent.basic();
+        return IntStream.range(0, (int) Math.pow(basic.size(), length)).mapToObj(number -> {
+            List<ClubEvent> events = new ArrayList<>();
+            long turn = seed + validators;
+            for (int rest = number; events.size() < length; rest /= basic.size()) {
+                events.add(0, basic.get(rest % basic.size()));
+                turn += rest % basic.size();
+            }
+            return new ClubHistory(validators, stalls.get(Math.floorMod(turn, stalls.size())), seed, events);
+        });
+    }
+
+    /** The random history of this seed, with one of these sizes and stall rules. */
+    public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
+        SplittableRandom random = new RandomStreams(seed).stream("history");
+        return new ClubHistory(
+                validators.get(random.nextInt(validators.size())),
+                stalls.get(random.nextInt(stalls.size())),
+                seed,
+                Stream.generate(() -> ClubEvent.draw(random)).limit(length).toList());
+    }
+
+    /** Runs one history on this thread. */
+    public static HistoryReport run(ClubHistory history) {
+        try {
+            return new HistoryRun(history).execute();
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("a run failed without a report: " + history.replay(), e);
+        }
+    }
+
+    /** @param progress receives each report, in the order of the histories */
+    public static Result search(List<ClubHistory> histories, Consumer<HistoryReport> progress) {
+        Map<String, Long> counts = new TreeMap<>();
+        Map<ClubProperty, Integer> failures = new EnumMap<>(ClubProperty.class);
+        List<Finding> findings = new ArrayList<>();
+        int failed = 0;
+        long steps = 0;
+        for (int from = 0; from < histories.size(); from += BATCH) {
+            List<ClubHistory> batch = histories.subList(from, Math.min(histories.size(), from + BATCH));
+            for (HistoryReport report :
+                    batch.parallelStream().map(ClubSearch::run).toList()) {
+                progress.accept(report);
+                failed += report.isOk() ? 0 : 1;
+                steps += report.steps();
+                report.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
+                report.broken().forEach((property, failure) -> {
+                    if (failures.merge(property, 1, Integer::sum) <= FINDINGS_MAX) {
+                        findings.add(new Finding(property, failure, report.history()));
+                    }
+                });
+            }
+        }
+        return new Result(histories.size(), failed, steps, counts, findings);
+    }
+
+    /** Leaves out events and validators for as long as the same property breaks. */
+    public static Finding shrunk(Finding found) {
+        return shrunk(found, history -> run(history).broken());
+    }
+
+    static Finding shrunk(Finding found, Function<ClubHistory, Map<ClubProperty, String>> broken) {
+        for (ClubHistory smaller : found.history().smaller()) {
+            String failure = broken.apply(smaller).get(found.property());
+            if (failure != null) {
+                return shrunk(new Finding(found.property(), failure, smaller), broken);
+            }
+        }
+        return found;
+    }
+}

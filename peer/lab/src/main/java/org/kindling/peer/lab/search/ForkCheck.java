@@ -1,0 +1,183 @@
+package org.kindling.peer.lab.search;
+
+import static org.kindling.peer.lab.scenario.membership.Club.view;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.Peer;
+import org.kindling.peer.core.chain.Fork;
+import org.kindling.peer.core.chain.ForkState;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.model.NetworkConditions;
+import org.kindling.peer.lab.model.PeerPlan;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberRole;
+
+/** Founds a fork at a peer, starts it, and compares what its peer shows with what the old one does. */
+final class ForkCheck {
+
+    private static final Duration INHERITED_MAX = Duration.ofSeconds(30);
+
+    private final SmallClub club;
+    private final PeerView old;
+    private final List<Block> finalBlocks = new ArrayList<>();
+
+    /** The old peer shows their effects already, and the fork leaves them behind. */
+    private final List<Transaction> unfinal = new ArrayList<>();
+
+    private ForkCheck(SmallClub club, PeerView old) {
+        this.club = club;
+        this.old = old;
+    }
+
+    static void run(SmallClub club, LabPeer at) {
+        ForkCheck check = new ForkCheck(club, view(at));
+        Fork fork = check.found();
+        PeerView next = check.start(fork);
+        club.count("fork-compared");
+        check.expect("the number of unexplained entries", 0L, (long) fork.unexplained());
+        check.expect("the rules", view(at).rules().active(), next.rules().active());
+        check.compare(next, /* isClockRight= */ !club.hasWrongClock(at) && view(at).pausedUntilMillis() == 0);
+    }
+
+    private Fork found() {
+        ForkState state = new ForkState(club.spec());
+        for (Block block : SmallClub.blocksOf(old)) {
+            if (block.height().isAbove(old.finality().lastHeight())) {
+                state.addUnfinal(block);
+                unfinal.addAll(block.transactions());
+            } else {
+                Check.invariant(state.add(block), "block %s does not follow", block.height());
+                finalBlocks.add(block);
+            }
+        }
+        return state.at(club.simulation().now().toEpochMilli());
+    }
+
+    private PeerView start(Fork fork) {
+        KeyPair validator = Founding.key("validator of the fork");
+        NetworkSpec spec = fork.spec(
+                "club-2",
+                Founding.key("secret of the fork").seed(),
+                List.of(validator.publicKey()),
+                Founding.sorted(club.founding().operators()),
+                Founding.sorted(List.of(Founding.key("new administrator 1"), Founding.key("new administrator 2"))));
+        Simulation simulation = new Simulation(club.simulation().seed(), NetworkConditions.fair());
+        simulation.run(club.simulation().elapsed());
+        LabPeer peer = simulation.add(
+                new PeerPlan(
+                        spec,
+                        validator,
+                        Limits.standard(),
+                        Founding.endpoint(0, 0),
+                        /* isReachable= */ true,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        /* isMining= */ true,
+                        Founding.addressOf(validator)),
+                Peer::new);
+        simulation.start(peer);
+        fork.transactions(spec).forEach(transaction -> simulation.submit(peer, transaction));
+        PeerView next = view(peer);
+        Address executor = Founding.addressOf(fork.inheritance().executor());
+        if (!simulation.runUntil(
+                () -> next.account(executor).nonce() == fork.parts().size()
+                        && next.rules().isResting(),
+                Founding.SLOT,
+                INHERITED_MAX)) {
+            club.fail(ClubProperty.FORK, "what the fork inherits does not become final");
+        }
+        return next;
+    }
+
+    private void compare(PeerView next, boolean isClockRight) {
+        Map<PublicKey, String> oldNames = names(finalBlocks);
+        Map<PublicKey, String> newNames = names(SmallClub.blocksOf(next));
+        for (KeyPair person : club.people()) {
+            PublicKey key = person.publicKey();
+            Address address = Address.of(key);
+            String name = oldNames.getOrDefault(key, "");
+            String whose = " of '" + (name.isEmpty() ? key.hex() : name) + "'";
+            expect(
+                    "the balance" + whose,
+                    finalUnits(address),
+                    next.account(address).balance().units());
+            if (next.memberKey(key).role().isPresent()) {
+                expect("the name" + whose, name, newNames.getOrDefault(key, ""));
+            }
+            if (areFinal(Payload.ChangeMember.class) && areFinal(Payload.Join.class)) {
+                expect(
+                        "the role" + whose,
+                        old.memberKey(key).role().map(any -> MemberRole.MEMBER),
+                        next.memberKey(key).role());
+            }
+            if (isClockRight && areFinal(PayloadV2.SetKeys.class) && areFinal(PayloadV2.RecoverKeys.class)) {
+                expect(
+                        "the keys" + whose,
+                        old.keys(address).map(KeyStatus::keys),
+                        next.keys(address).map(KeyStatus::keys));
+            }
+        }
+    }
+
+    private boolean areFinal(Class<? extends Payload> kind) {
+        return unfinal.stream()
+                .noneMatch(transaction -> kind.isInstance(transaction.body().payload()));
+    }
+
+    private long finalUnits(Address address) {
+        long units = old.account(address).balance().units();
+        for (Transaction transaction : unfinal) {
+            if (transaction.body().payload() instanceof Payload.Transfer transfer) {
+                units += transaction.sender().equals(address) ? transfer.units().units() : 0;
+                units -= transfer.payments().stream()
+                        .filter(payment -> payment.to().equals(address))
+                        .mapToLong(payment -> payment.amount().units())
+                        .sum();
+            }
+        }
+        return units;
+    }
+
+    /** Rationale for books of its own: a fault in the names that commands and fork share would cancel out. */
+    private static Map<PublicKey, String> names(List<Block> blocks) {
+        Map<PublicKey, String> names = new HashMap<>();
+        blocks.stream()
+                .flatMap(block -> block.transactions().stream())
+                .map(Transaction::body)
+                .forEach(body -> {
+                    if (body.payload() instanceof Payload.Join join) {
+                        names.put(
+                                body.sender(),
+                                join.credential().grant().content().name());
+                    } else if (body.payload() instanceof PayloadV2.Rename rename) {
+                        names.put(rename.member(), rename.name());
+                    } else if (body.payload() instanceof PayloadV2.Inherit inherit) {
+                        inherit.part().members().forEach(member -> names.put(member.key(), member.name()));
+                    }
+                });
+        return names;
+    }
+
+    private <T> void expect(String what, T before, T after) {
+        if (!before.equals(after)) {
+            club.fail(ClubProperty.FORK, "a fork changes " + what + " from " + before + " to " + after);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package org.kindling.peer.lab.search;
+
+import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.search.Founding.ANNA;
+import static org.kindling.peer.lab.search.Founding.BOB;
+import static org.kindling.peer.lab.search.Founding.EVE;
+import static org.kindling.peer.lab.search.Founding.FOUNDER;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.boundary.Forecast;
+import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.PartlySigned;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.membership.KeyRecovery;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.membership.NetworkSecret;
+
+/** The commands of members and administrators at a running peer; a decision is signed only without an objection. */
+final class MemberCommands {
+
+    private static final long RECOVERY_MILLIS = Duration.ofDays(14).toMillis();
+
+    private final SmallClub club;
+    private final Submissions submissions;
+    private final List<KeyPair> keysOfAnna = new ArrayList<>(List.of(ANNA));
+    private int renames;
+    private int secrets;
+    private int exclusions;
+
+    MemberCommands(SmallClub club, Submissions submissions) {
+        this.club = club;
+        this.submissions = submissions;
+    }
+
+    /** Admits the members that have only a wallet, and gives units to each machine. */
+    void admitMembers(LabPeer at) {
+        join(at, "Eve", MemberRole.ADMIN);
+        join(at, "Anna", MemberRole.MEMBER);
+        join(at, "Bob", MemberRole.MEMBER);
+        for (LabPeer machine : club.machines()) {
+            submissions.submit(
+                    at,
+                    FOUNDER,
+                    Payload.Transfer.to(Founding.addressOf(machine.plan().key()), Amount.of(1_000_000)));
+        }
+    }
+
+    private void join(LabPeer at, String name, MemberRole role) {
+        KeyPair key = Founding.key(name);
+        submissions.submit(
+                at,
+                key,
+                new Payload.Join(
+                        club.founding().invitation(club.spec(), name, role).credentialOf(key.publicKey())));
+    }
+
+    void allowRecovery(LabPeer at) {
+        setKeys(at, Signers.of(ANNA.publicKey()));
+    }
+
+    /** @return whether the peer has accepted it */
+    boolean pay(LabPeer at) {
+        return submissions.submit(
+                at, at.plan().key(), Payload.Transfer.to(Founding.addressOf(ANNA), Amount.of(1 + at.index())));
+    }
+
+    /**
+     * @param role empty for a removal
+     * @return whether it was signed and accepted
+     */
+    boolean decide(LabPeer at, PublicKey key, Optional<MemberRole> role) {
+        Forecast forecast = view(at).forecast(key, role);
+        if (forecast.objection().isPresent()) {
+            club.note(at + " objects: " + forecast.objection().get().slug());
+            return false;
+        }
+        MemberChange.Content content = new MemberChange.Content(club.spec().id(), key, role, forecast.sequence());
+        return submissions.submit(
+                at,
+                FOUNDER,
+                new Payload.ChangeMember(
+                        new MemberChange(content, Club.approvals(club.founding().admins(), content::sign))));
+    }
+
+    /** Signed in turn with the invited administrator, by the founding ones, and by the operators if there are any. */
+    void exclude(LabPeer at, List<PublicKey> validators) {
+        List<KeyPair> signers = new ArrayList<>(club.founding().admins());
+        int turn = Math.floorMod(club.simulation().seed() + exclusions++, 3);
+        if (turn == 1) {
+            signers.set(0, EVE);
+        } else if (turn == 0 && !club.founding().operators().isEmpty()) {
+            signers = club.founding().operators();
+        }
+        Recovery.Content content = new Recovery.Content(
+                club.spec().id(),
+                club.spec().rulesId(),
+                view(at).finalInBlocks(),
+                validators.stream().sorted().toList());
+        club.note(validators.stream().map(club::machineOf).toList() + " are excluded");
+        submissions.submit(
+                at, signers.get(0), new Payload.GoOn(new Recovery(content, Club.approvals(signers, content::sign))));
+    }
+
+    void rename(LabPeer at) {
+        boolean isBack = renames++ % 2 == 1;
+        submissions.submit(at, FOUNDER, new PayloadV2.Rename((isBack ? BOB : ANNA).publicKey(), "Former " + renames));
+        submissions.submit(at, FOUNDER, new PayloadV2.Rename((isBack ? ANNA : BOB).publicKey(), "Anna"));
+    }
+
+    void renewSecret(LabPeer at) {
+        submissions.submit(
+                at,
+                FOUNDER,
+                new PayloadV2.RenewSecret(
+                        new NetworkSecret(Founding.key("secret " + secrets++).seed())));
+    }
+
+    void changeKey(LabPeer at) {
+        setKeys(at, new Signers(1, Founding.sorted(List.of(nextKeyOfAnna(), BOB))));
+    }
+
+    private void setKeys(LabPeer at, Signers next) {
+        Signers present = view(at).keys(Founding.addressOf(ANNA))
+                .map(status -> status.keys().signers())
+                .orElse(Signers.of(ANNA.publicKey()));
+        KeyPair signer = keysOfAnna.stream()
+                .filter(key -> present.keys().contains(key.publicKey()))
+                .findFirst()
+                .orElseThrow();
+        TransactionBody body = submissions.body(
+                at, ANNA, new PayloadV2.SetKeys(new AccountKeys(next, RECOVERY_MILLIS)), Optional.of(present));
+        submissions.submit(
+                at, new PartlySigned(body, List.of()).signedBy(signer).complete());
+    }
+
+    void recoverKey(LabPeer at) {
+        long sequence =
+                view(at).keys(Founding.addressOf(ANNA)).map(KeyStatus::sequence).orElse(0L);
+        KeyRecovery.Content content = new KeyRecovery.Content(
+                club.spec().id(),
+                ANNA.publicKey(),
+                sequence,
+                Signers.of(nextKeyOfAnna().publicKey()));
+        submissions.submit(
+                at,
+                FOUNDER,
+                new PayloadV2.RecoverKeys(
+                        new KeyRecovery(content, Club.approvals(club.founding().admins(), content::sign))));
+    }
+
+    private KeyPair nextKeyOfAnna() {
+        KeyPair next = Founding.key("Anna " + keysOfAnna.size());
+        keysOfAnna.add(next);
+        return next;
+    }
+
+    /** Every key that was meant to sign for her account at some time, apart from the second signer. */
+    List<KeyPair> keysOfAnna() {
+        return keysOfAnna;
+    }
+}

@@ -1,0 +1,114 @@
+package org.kindling.peer.lab.search;
+
+import static org.kindling.peer.lab.scenario.membership.Club.view;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.StepListener;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/** Submits transactions as a wallet with a right clock does, and follows each accepted one to its end. */
+final class Submissions implements StepListener {
+
+    private static final Duration VALID = Duration.ofDays(7);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(5);
+
+    private final SmallClub club;
+    private final Map<Hash, Verdict> verdicts = new HashMap<>();
+    private final List<Accepted> accepted = new ArrayList<>();
+
+    /** @param disks how often the disk of the machine had been replaced */
+    private record Accepted(Transaction transaction, LabPeer machine, int disks) {}
+
+    Submissions(SmallClub club) {
+        this.club = club;
+    }
+
+    /** @return whether the peer has accepted it */
+    boolean submit(LabPeer machine, KeyPair sender, Payload payload) {
+        return submit(machine, body(machine, sender, payload, Optional.empty()).sign(sender));
+    }
+
+    TransactionBody body(LabPeer machine, KeyPair sender, Payload payload, Optional<Signers> signers) {
+        return new TransactionBody(
+                view(machine).network(),
+                club.spec().rulesId(),
+                sender.publicKey(),
+                view(machine).nextNonce(Founding.addressOf(sender)),
+                Amount.ZERO,
+                Height.of(club.simulation().now().plus(VALID).toEpochMilli()),
+                payload,
+                signers);
+    }
+
+    boolean submit(LabPeer machine, Transaction transaction) {
+        club.simulation().submit(machine, transaction);
+        club.simulation().runUntil(() -> verdicts.containsKey(transaction.id()), POLL, ANSWER_MAX);
+        Verdict verdict = verdicts.remove(transaction.id());
+        club.note(describe(transaction) + " at " + machine + ": " + (verdict == null ? "no answer" : verdict.code()));
+        return verdict != null
+                && verdict.isAccepted()
+                && accepted.add(
+                        new Accepted(transaction, machine, machine.disk().replacements()));
+    }
+
+    @Override
+    public void reported(ObservedStep step, Fact fact) {
+        if (fact instanceof Fact.SubmissionSettled settled) {
+            verdicts.put(settled.transaction(), settled.verdict());
+        }
+    }
+
+    /** The first accepted transaction that is neither final nor void, unless the disk that had it is gone. */
+    Optional<String> firstOpen(PeerView ledger) {
+        Set<Hash> finalIds = SmallClub.blocksOf(ledger).stream()
+                .filter(block -> !block.height().isAbove(ledger.finality().lastHeight()))
+                .flatMap(block -> block.transactions().stream().map(Transaction::id))
+                .collect(Collectors.toSet());
+        return accepted.stream()
+                .filter(one -> one.machine().isAlive() && one.machine().disk().replacements() == one.disks())
+                .filter(one -> !finalIds.contains(one.transaction().id()) && !isVoid(one))
+                .map(one -> one.machine() + " has accepted " + describe(one.transaction()) + ", which is not final: "
+                        + view(one.machine()).dropped(one.transaction().id()).orElse("it is not dropped either"))
+                .findFirst();
+    }
+
+    /** A payment is covered and has no rival but for its nonce; a decision may be overtaken by another. */
+    private boolean isVoid(Accepted one) {
+        PeerView view = view(one.machine());
+        TransactionBody body = one.transaction().body();
+        long next = view.account(one.transaction().sender()).nonce();
+        boolean isExpired = body.expiry().value() < club.simulation().now().toEpochMilli();
+        return view.dropReason(one.transaction().id())
+                .map(reason -> switch (reason.fault()) {
+                    case NONCE_USED, CONFLICTING_TRANSACTION -> body.nonce() != next || isExpired;
+                    case TRANSACTION_EXPIRED -> isExpired;
+                    default -> !(body.payload() instanceof Payload.Transfer);
+                })
+                .orElseGet(() -> body.nonce() > next
+                        && view.waiting(one.transaction().id()).isPresent());
+    }
+
+    private static String describe(Transaction transaction) {
+        return transaction.body().payload().getClass().getSimpleName() + " with nonce "
+                + transaction.body().nonce();
+    }
+}

@@ -1,0 +1,167 @@
+package org.kindling.peer.lab.search;
+
+import static org.kindling.peer.lab.scenario.membership.Club.view;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.scenario.ProofFromFounders;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.ProofRequest;
+import org.kindling.protocol.proof.StepSelection;
+import org.kindling.protocol.proof.Trust;
+import org.kindling.protocol.proof.ValidatorStep;
+import org.kindling.protocol.proof.WalletLink;
+
+/**
+ * Clients without blocks: a proof file, a wallet in daily use, and for each set of validators a link and a saved wallet
+ * that are not opened before the end.
+ */
+final class Verifiers {
+
+    private static final List<WalletUrl> URLS = List.of(new WalletUrl("http://club.example"));
+
+    private final SmallClub club;
+    private final Charter charter;
+
+    private final List<Wallet> wallets = new ArrayList<>();
+    private Slot latest = Slot.GENESIS;
+    private Hash electorate = Hash.ZERO;
+
+    Verifiers(SmallClub club) {
+        this.club = club;
+        this.charter = Charter.of(club.spec());
+        wallets.add(new Wallet("a wallet in daily use", Optional.empty()));
+        wallets.add(new Wallet("a proof file", Optional.empty()));
+    }
+
+    /** Uses the daily wallet at this peer, if that has a later certificate. */
+    void visit(LabPeer machine) {
+        Optional<LedgerProof> proof =
+                proofOf(machine).filter(found -> finalityOf(found).slot().isAfter(latest));
+        if (proof.isEmpty()) {
+            return;
+        }
+        ValidatorStep.Certified finality = finalityOf(proof.get());
+        List<ValidatorStep> steps = stepsOf(view(machine));
+        latest = finality.slot();
+        wallets.get(0).expectAccepted(proof.get(), steps);
+        if (!finality.certificate().electorate().root().equals(electorate)) {
+            electorate = finality.certificate().electorate().root();
+            Wallet saved = new Wallet("a wallet saved in slot " + latest, Optional.of(finality));
+            saved.expectAccepted(proof.get(), steps);
+            wallets.add(saved);
+            wallets.add(new Wallet("a link of slot " + latest, Optional.of(finality)));
+        }
+    }
+
+    /** Opens every wallet at this peer, and offers forgeries to the daily one. */
+    void finish(LabPeer machine) {
+        Optional<LedgerProof> proof = proofOf(machine);
+        if (proof.isEmpty()) {
+            club.fail(ClubProperty.GENUINE_PROOFS, machine + " can prove nothing");
+            return;
+        }
+        List<ValidatorStep> steps = stepsOf(view(machine));
+        wallets.forEach(wallet -> wallet.expectAccepted(proof.get(), steps));
+        Wallet daily = wallets.get(0);
+        new ForgedProofs(club, daily.served(proof.get(), steps)).all().forEach((how, forged) -> {
+            club.count("forged-proof");
+            if (daily.refusal(forged).isEmpty()) {
+                club.fail(ClubProperty.FORGED_PROOFS, "a wallet accepts " + how);
+            }
+        });
+    }
+
+    List<VerifierCase> cases() {
+        return wallets.stream()
+                .filter(wallet -> !wallet.offers.isEmpty())
+                .map(wallet -> new VerifierCase(
+                        wallet.name, wallet.link, club.simulation().now().toEpochMilli(), wallet.offers))
+                .toList();
+    }
+
+    private static Optional<LedgerProof> proofOf(LabPeer machine) {
+        return view(machine)
+                .prove(List.of(Founding.addressOf(Founding.ANNA)))
+                .filter(proof ->
+                        proof.finality().isPresent() && !view(machine).history().hasGap());
+    }
+
+    private static ValidatorStep.Certified finalityOf(LedgerProof proof) {
+        return proof.finality().orElseThrow();
+    }
+
+    private static List<ValidatorStep> stepsOf(PeerView view) {
+        return ProofFromFounders.steps(view).orElseThrow();
+    }
+
+    /** Whether so much weight has leaked that no client can tell the remaining signers from liars. */
+    private boolean hasLeakedAway(List<ValidatorStep> steps, LedgerProof proof) {
+        return club.founding().stall() == Voting.Stall.LEAK
+                && Stream.concat(steps.stream(), proof.finality().stream())
+                        .anyMatch(step -> step instanceof ValidatorStep.Certified certified
+                                && 3 * certified.certificate().signers().size()
+                                        <= certified
+                                                .certificate()
+                                                .electorate()
+                                                .keys()
+                                                .size());
+    }
+
+    private final class Wallet {
+
+        private final String name;
+        private final WalletLink link;
+        private final List<VerifierCase.Offer> offers = new ArrayList<>();
+        private @Nullable Trust trust;
+
+        Wallet(String name, Optional<ValidatorStep.Certified> linked) {
+            this.name = name;
+            this.link = WalletLink.of(charter, URLS, linked);
+        }
+
+        void expectAccepted(LedgerProof proof, List<ValidatorStep> steps) {
+            club.count("genuine-proof");
+            refusal(served(proof, steps))
+                    .filter(reason -> reason != ProofRefused.Reason.UNTRUSTED || !hasLeakedAway(steps, proof))
+                    .ifPresent(reason -> club.fail(
+                            ClubProperty.GENUINE_PROOFS,
+                            name + " refuses the final block " + proof.header().height() + " as " + Slug.of(reason)));
+        }
+
+        /** The proof with the steps that a peer chooses. Pages of earlier releases open a link by its slot alone. */
+        LedgerProof served(LedgerProof proof, List<ValidatorStep> steps) {
+            ProofRequest request = trust == null
+                    ? new ProofRequest(link.slot(), Optional.empty(), /* readsEvidence= */ true)
+                    : ProofRequest.of(trust);
+            return proof.with(
+                    Optional.of(charter), StepSelection.of(charter, request, steps, finalityOf(proof)), List.of());
+        }
+
+        Optional<ProofRefused.Reason> refusal(LedgerProof proof) {
+            try {
+                trust = (trust == null ? link.trust(proof) : trust)
+                        .verify(proof, SignatureRule.best())
+                        .next();
+                offers.add(new VerifierCase.Offer(proof, /* isAccepted= */ true));
+                return Optional.empty();
+            } catch (ProofRefused e) {
+                offers.add(new VerifierCase.Offer(proof, /* isAccepted= */ false));
+                return Optional.of(e.reason());
+            }
+        }
+    }
+}

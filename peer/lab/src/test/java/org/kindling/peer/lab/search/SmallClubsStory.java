@@ -1,0 +1,97 @@
+package org.kindling.peer.lab.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.protocol.ledger.Voting;
+
+/** Samples of the search of small clubs, and the sequences that have found a fault. */
+final class SmallClubsStory {
+
+    private static final List<Voting.Stall> RULES = List.of(Voting.Stall.values());
+
+    static ClubHistory history(int validators, Voting.Stall stall, long seed, String events) {
+        return new ClubHistory(
+                validators,
+                stall,
+                seed,
+                Stream.of(events.split(" ")).map(ClubEvent::parse).toList());
+    }
+
+    /** The last column names what must have occurred; otherwise the run proves nothing. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a returning validator follows a resting chain | 4 | WAIT      | alone                | genuine-proof
+            it does so before weight has leaked           | 4 | LEAK      | alone                | genuine-proof
+            advice keeps two validators together          | 2 | WAIT      | alone                | genuine-proof
+            both sides report a mutual exclusion          | 2 | WAIT      | split exclude        | remedy-rejoin
+            both sides report a conflict by a leak        | 2 | LEAK      | alone alone:1        | remedy-rejoin
+            a clock a year ahead makes nothing final      | 1 | WAIT      | recover-key ahead    | remedy-correct-clock
+            nor does it leave blocks in the future        | 2 | WAIT      | ahead                | remedy-correct-clock
+            a lone validator goes on after weeks          | 1 | WAIT      | split off            | remedy-confirm-clock
+            two wrong clocks leave a fork as the way out  | 1 | WAIT      | ahead ahead:1        | remedy-fork
+            the founder hands over and switches off       | 2 | WAIT      | remove               | validator-retired
+            a lost validator is excluded                  | 2 | WAIT      | lose                 | remedy-exclude
+            a spent invitation forges no proof            | 2 | OPERATOR  | pay                  | forged-proof
+            a fork keeps new names                        | 1 | WAIT      | rename fork          | fork-compared
+            copied keys start no second history           | 1 | WAIT      | off restore          | remedy-take-over
+            replaced keys and removed signers do not read | 1 | WAIT      | change-key expel     | former-reader
+            a member that missed a secret returns         | 1 | WAIT      | off renew-secret     | genuine-proof
+            links work when the founder is alone again    | 1 | WAIT      | appoint pay demote   | genuine-proof
+            """)
+    void aFixedSequenceKeepsAllProperties(
+            String promise, int validators, Voting.Stall stall, String events, String occurred) {
+        ClubHistory history = history(validators, stall, 1, events);
+
+        HistoryReport report = ClubSearch.run(history);
+
+        assertThat(report.broken()).as("%s: %s", promise, history.replay()).isEmpty();
+        assertThat(report.counts()).as(history.replay()).containsKey(occurred);
+    }
+
+    @Test
+    void aSampleKeepsAllProperties() {
+        expectNoFinding(Stream.concat(ClubSearch.all(1, 2, RULES, 1), random(6)));
+    }
+
+    @Test
+    @Tag("processes")
+    void allPairsOfEventsKeepAllProperties() {
+        expectNoFinding(Stream.concat(all(2), random(50)));
+    }
+
+    @Test
+    @Tag("long")
+    void theWholeSearchKeepsAllProperties() {
+        expectNoFinding(Stream.concat(all(3), random(2_000)));
+    }
+
+    @Test
+    void aHistoryRepeatsExactly() {
+        ClubHistory history = history(2, Voting.Stall.WAIT, 7, "sleep pay:1 off split");
+
+        assertThat(ClubSearch.run(history)).isEqualTo(ClubSearch.run(history));
+    }
+
+    private static Stream<ClubHistory> all(int length) {
+        return Stream.of(1, 2, 4).flatMap(validators -> ClubSearch.all(length, validators, RULES, 1));
+    }
+
+    private static Stream<ClubHistory> random(int seeds) {
+        return LongStream.rangeClosed(1, seeds)
+                .mapToObj(seed -> ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed));
+    }
+
+    private static void expectNoFinding(Stream<ClubHistory> histories) {
+        assertThat(ClubSearch.search(histories.toList(), report -> {}).findings())
+                .map(ClubSearch::shrunk)
+                .map(found -> found.failure() + "; replay: " + found.history().replay())
+                .isEmpty();
+    }
+}

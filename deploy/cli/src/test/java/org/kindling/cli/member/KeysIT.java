@@ -165,6 +165,7 @@ final class KeysIT {
         club = new Club(directory);
         club.join("Anna");
         club.stop("Anna");
+        Club.succeeded(club.admin("invite", "create", "--name", "Cleo", "--save", club.path("earlier.invitation")));
 
         Club.succeeded(club.admin("member", "renew-secret", "--wait", "final"));
 
@@ -175,6 +176,11 @@ final class KeysIT {
                 "Anna has the new secret",
                 () -> club.read("Anna", "/v1/capsule").path("renewedSecret").equals(secret));
         club.join("Ben");
+        club.start(
+                "Cleo",
+                PeerOptions.in(directory.resolve("Cleo"))
+                        .invitedBy(CapsuleArgument.read(club.path("earlier.invitation"))));
+        club.awaitRole("Cleo", "member");
     }
 
     @Test

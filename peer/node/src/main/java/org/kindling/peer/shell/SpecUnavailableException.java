@@ -16,8 +16,8 @@ public final class SpecUnavailableException extends Exception {
             "try again if one of them should be up; otherwise get a new capsule, or a capsule file, which contains the spec";
     /** Members do not say why they refuse somebody, so that strangers learn nothing. */
     private static final String ASK_AN_ADMINISTRATOR =
-            "either none of them is up, or the invitation is used up, expired or withdrawn; ask an administrator for a"
-                    + " new invitation";
+            "either none of them is up, or the invitation is used up, expired or withdrawn, or older than the"
+                    + " network's latest secret; ask an administrator for a new invitation";
 
     /** What suggests that the peers are behind NAT. */
     enum Nat {

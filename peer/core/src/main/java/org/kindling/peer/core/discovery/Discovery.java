@@ -84,6 +84,7 @@ public final class Discovery {
     private boolean isDue = true;
     private boolean isLeaving;
     private long deadlineMillis;
+    private long moreIdsMillis = Long.MAX_VALUE;
 
     /** @param remembered the address book and the bans as saved by the previous run */
     public Discovery(NodeId self, PeerSetup setup, SavedAddressBook remembered, RandomGenerator random) {
@@ -353,7 +354,7 @@ public final class Discovery {
         if (isLeaving) {
             return Long.MAX_VALUE;
         }
-        return isDue() ? Long.MIN_VALUE : deadlineMillis;
+        return isDue() ? Long.MIN_VALUE : Math.min(deadlineMillis, moreIdsMillis);
     }
 
     private boolean isDue() {
@@ -451,13 +452,40 @@ public final class Discovery {
         isDue = true;
     }
 
+    /** Members that missed a new secret are listed under these ids. */
+    public void lookUnder(List<NetworkId> earlier) {
+        trackerSchedule.lookUnder(earlier);
+        isDue = true;
+    }
+
+    /** When the next blocks are to be read for {@link #lookUnder}; {@link Long#MAX_VALUE} if all ids are known. */
+    public void expectIdsAt(long millis) {
+        moreIdsMillis = millis;
+    }
+
+    /** Dials members that cannot find this peer; one of them even if no link is missing. */
+    public void visit(List<PeerRecord> members, String source) {
+        List<Endpoint> endpoints = new ArrayList<>();
+        for (PeerRecord member : members) {
+            if (!member.nodeId().equals(self) && !connectedPeers.isLinked(member.nodeId())) {
+                hinted(member, source);
+                endpoints.addAll(member.endpoints());
+            }
+        }
+        if (!endpoints.isEmpty()) {
+            dials.visit(endpoints.get(choices.below(endpoints.size())));
+        }
+    }
+
     /** Tries the addresses in a record that is not checked; the link proves the key. */
     public void hinted(PeerRecord record, String source) {
-        if (!record.nodeId().equals(self)) {
-            for (Endpoint endpoint : record.endpoints()) {
-                book.addNew(new Door(record.nodeId(), endpoint), source);
-                book.hint(endpoint, source);
-            }
+        record.endpoints().forEach(endpoint -> hinted(new Door(record.nodeId(), endpoint), source));
+    }
+
+    public void hinted(Door door, String source) {
+        if (!door.node().equals(self)) {
+            book.addNew(door, source);
+            book.hint(door.endpoint(), source);
             isDue = true;
         }
     }

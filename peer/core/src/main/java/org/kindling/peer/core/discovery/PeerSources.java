@@ -20,6 +20,9 @@ import org.kindling.protocol.identity.PeerRecord;
  * <p>Rationale: unauthenticated answers reach the address book only through this class.
  */
 public final class PeerSources {
+    /** Makes lookups a source of their own, whose addresses do not replace those of the latest announce. */
+    private static final String EARLIER_IDS = " (earlier ids)";
+
     private final TrackerSchedule trackerSchedule;
     private final TrackerAudit trackerAudit;
     private final SeedSchedule seedSchedule;
@@ -78,7 +81,16 @@ public final class PeerSources {
         trackerAudit.answered(event, asked, nowMillis, out);
         event.reply().replaced().ifPresent(endpoint -> trackerHints.addReplaced(tracker, endpoint));
         hasNews = true;
-        return recordFilter.worthChecking(trackerAudit.hints(tracker, event.reply()), nowMillis);
+        List<PeerRecord> hints = trackerAudit.hints(tracker, event.reply());
+        boolean isRenewed = !asked.network().equals(recordFilter.network());
+        return isRenewed ? hints : recordFilter.worthChecking(hints, nowMillis);
+    }
+
+    /** Ends the pending query of this tracker if it is a lookup under an earlier id. @return whether it was one */
+    public boolean endLookup(String tracker) {
+        boolean wasLookup = trackerSchedule.endLookup(tracker);
+        hasNews |= wasLookup;
+        return wasLookup;
     }
 
     /**
@@ -88,6 +100,10 @@ public final class PeerSources {
     public void swarmAnswered(Event.SwarmAnswered event, long nowMillis, Outbox out) {
         Optional<TrackerUrl> from = TrackerUrl.swarm(event.tracker());
         List<Endpoint> hints = TrackerHints.hints(event.reply(), from, own);
+        if (endLookup(event.tracker())) {
+            trackerHints.add(event.tracker() + EARLIER_IDS, hints);
+            return;
+        }
         trackerSchedule.answered(event, hints.size(), nowMillis, out).ifPresent(asked -> {
             trackerSchedule.remark(event.tracker(), TrackerHints.omissionNote(event.reply(), asked));
             trackerHints.add(event.tracker(), hints);

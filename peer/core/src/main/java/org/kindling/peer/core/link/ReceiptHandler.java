@@ -83,6 +83,13 @@ public final class ReceiptHandler {
             // Another announce has been sent during the check.
             return;
         }
+        if (discovery.peerSources().endLookup(tracker)) {
+            List<PeerRecord> named = discovery.trackerAudit().hints(tracker, event.reply());
+            discovery.visit(
+                    secret.foundBehind(named, nowMillis),
+                    discovery.trackerAudit().source(tracker));
+            return;
+        }
         List<PeerRecord> hints = discovery.peerSources().trackerAnswered(event, nowMillis, out);
         String source = discovery.trackerAudit().source(tracker);
         if (discovery.trackerAudit().isBelieved(tracker)) {

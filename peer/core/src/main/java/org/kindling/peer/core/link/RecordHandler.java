@@ -95,7 +95,12 @@ public final class RecordHandler {
     public Optional<Fault> checked(PendingOperation.CheckRecords operation, RecordsChecked outcome, long nowMillis) {
         count(operation.from(), -operation.records().size());
         discovery.learned(
-                outcome.verified().stream().map(VerifiedRecord::record).toList(), operation.source(), nowMillis);
+                outcome.verified().stream()
+                        .map(VerifiedRecord::record)
+                        .filter(record -> !secret.shuns(record.content().key()))
+                        .toList(),
+                operation.source(),
+                nowMillis);
         if (operation.from().isEmpty()) {
             discovery
                     .peerSources()

@@ -99,6 +99,7 @@ final class OfferExchange {
         IpAddress address = offer.address();
         return offer.content().to().equals(self)
                 && !offer.from().equals(self)
+                && !guard.shuns(offer.content().key())
                 && (introducer instanceof Introducer.ByNeighbour
                         || offer.content().step() != Offer.Step.CONNECT
                         || guard.admits(offer))

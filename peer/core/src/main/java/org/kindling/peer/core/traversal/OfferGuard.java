@@ -1,5 +1,7 @@
 package org.kindling.peer.core.traversal;
 
+import java.util.List;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.traversal.Offer;
 
@@ -13,4 +15,10 @@ public interface OfferGuard {
 
     /** Whether this offer, whose signature is checked later, may be answered. */
     boolean admits(Offer offer);
+
+    /** The members that a tracker has lately named under an earlier secret. */
+    List<NodeId> behind();
+
+    /** Whether this peer must not contact that one, which would show it this peer's address. */
+    boolean shuns(PublicKey node);
 }

@@ -74,6 +74,31 @@ final class PunchPlan {
         }
     }
 
+    /** The members that missed a new secret and do not answer dials. They cannot find even a public peer. */
+    List<NodeId> stranded() {
+        return guard.behind().stream()
+                .filter(node -> sessions.find(node).isEmpty() && !neighbours.isNear(node))
+                .filter(node -> book.find(node)
+                        .filter(contact -> contact.failures() == 0)
+                        .isEmpty())
+                .toList();
+    }
+
+    /** Sends an offer to one of the {@link #stranded} members, even if no link is missing. */
+    void offerToStranded(long nowMillis, Outbox out) {
+        List<Introducer> trackers = List.copyOf(channels.introducers().keySet());
+        if (trackers.isEmpty()) {
+            return;
+        }
+        stranded().stream()
+                .filter(node -> isFree(node, nowMillis) && !exchange.isPending(node) && punches.isDue(node, nowMillis))
+                .findFirst()
+                .ifPresent(node -> {
+                    exchange.start(node, choose(trackers, punches.offers(node)), nowMillis, out);
+                    punches.offered(node, /* isIsolated= */ true, nowMillis);
+                });
+    }
+
     /** Whether the node may be punched now: it has no link or punch, and is not excluded. */
     boolean isFree(NodeId node, long nowMillis) {
         return !node.equals(self)
@@ -109,9 +134,9 @@ final class PunchPlan {
                             .forEach(other -> add.accept(other.node(), way)));
         }
         Map<Introducer, List<NodeId>> trackers = channels.introducers();
-        trackers.forEach((way, present) -> present.stream()
-                .filter(node -> !guard.isClosed() || book.find(node).isPresent())
-                .forEach(node -> add.accept(node, way)));
+        trackers.forEach((way, present) -> present.forEach(node -> add.accept(node, way)));
+        // A neighbour that has missed a removal reports the removed member, too.
+        ways.keySet().removeIf(node -> guard.isClosed() && book.find(node).isEmpty());
         if (!trackers.isEmpty()) {
             for (Contact contact : book.contacts()) {
                 contact.node()

@@ -24,6 +24,8 @@ import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.peer.core.discovery.task.RandomChoices;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
+import org.kindling.protocol.identity.Door;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.traversal.NeighbourReport;
@@ -53,6 +55,7 @@ public final class Traversal {
     private final Sessions sessions;
     private final Discovery discovery;
     private final LocalAddress localAddress;
+    private final OfferGuard guard;
     private final Outbox out;
     private final Neighbours neighbours = new Neighbours();
     private final OwnReachability own;
@@ -69,6 +72,7 @@ public final class Traversal {
 
     private Reachability.Kind reported = Reachability.Kind.UNKNOWN;
     private boolean needsPunching;
+    private boolean isSeeking;
     private long reviewMillis;
 
     public Traversal(
@@ -85,6 +89,7 @@ public final class Traversal {
         this.sessions = sessions;
         this.discovery = discovery;
         this.localAddress = localAddress;
+        this.guard = guard;
         this.out = out;
         this.own = new OwnReachability(setup, localAddress, discovery.listeningPort(), neighbours, nowMillis);
         this.channels = new TrackerChannels(setup, choices);
@@ -199,10 +204,16 @@ public final class Traversal {
                 || sessions.isDiscouraged(node, nowMillis)
                 || sessions.bans()
                         .isBanned(Optional.of(node), offer.content().endpoint().host(), nowMillis);
-        if (isPunching
-                && !isUnwanted
-                && exchange.received(offer, introducer, nowMillis, out)
-                && offer.address().equals(introducer.seenAddress())) {
+        if (!isPunching || isUnwanted || !exchange.received(offer, introducer, nowMillis, out)) {
+            return;
+        }
+        if (guard.isClosed() && neighbours.all().isEmpty()) {
+            // If this peer has missed a secret, no tracker names the sender, which a dial may reach where a punch
+            // fails.
+            Endpoint endpoint = offer.content().endpoint();
+            discovery.hinted(new Door(node, endpoint), discovery.source(endpoint));
+        }
+        if (offer.address().equals(introducer.seenAddress())) {
             sharedRouter.offered(node, nowMillis);
             review(nowMillis);
         }
@@ -260,7 +271,7 @@ public final class Traversal {
         if (nowMillis >= reviewMillis) {
             reviewNow(nowMillis);
         }
-        channels.wake(needsPunching, own.callBackPort(nowMillis), nowMillis, out);
+        channels.wake(needsPunching || isSeeking, own.callBackPort(nowMillis), nowMillis, out);
         neighbours.wake(nowMillis, out);
         if (needsPunching) {
             rendezvous.wake(isIsolated(), nowMillis, out);
@@ -286,6 +297,10 @@ public final class Traversal {
                     .ifPresent(address -> sharedRouter.wake(address, nowMillis, out));
             report(own.kind(nowMillis));
         }
+        isSeeking = isPunching && !plan.stranded().isEmpty();
+        if (isSeeking) {
+            plan.offerToStranded(nowMillis, out);
+        }
         if (needsPunching) {
             plan.offer(neighbours.all().isEmpty(), nowMillis, out);
         }
@@ -304,9 +319,8 @@ public final class Traversal {
             return next;
         }
         next = Math.min(next, Math.min(punches.nextDeadlineMillis(), exchange.nextDeadlineMillis()));
-        return needsPunching
-                ? Math.min(next, Math.min(channels.nextDeadlineMillis(), rendezvous.nextDeadlineMillis()))
-                : next;
+        next = Math.min(next, channels.nextDeadlineMillis());
+        return needsPunching ? Math.min(next, rendezvous.nextDeadlineMillis()) : next;
     }
 
     private boolean isIsolated() {

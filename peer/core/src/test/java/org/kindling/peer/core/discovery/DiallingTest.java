@@ -557,4 +557,14 @@ class DiallingTest {
                         .failures())
                 .isZero();
     }
+
+    @Test
+    void aMemberThatMissedASecretIsDialledAlthoughNoLinkIsMissing() {
+        DiscoveryFixture fixture = peerWith(30);
+        answerAllDials(fixture, peersByEndpoint(30));
+
+        fixture.discovery.visit(List.of(peer(31).record()), DiscoveryFixture.TRACKER);
+
+        assertThat(dials(fixture.wake())).extracting(Action.Dial::endpoint).containsExactly(peer(31).endpoint());
+    }
 }

@@ -61,6 +61,7 @@ import org.kindling.peer.lab.scenario.membership.FounderGone;
 import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
 import org.kindling.peer.lab.scenario.membership.MembersOnly;
 import org.kindling.peer.lab.scenario.membership.RandomAdministration;
+import org.kindling.peer.lab.scenario.membership.SecretsMissed;
 import org.kindling.peer.lab.scenario.rules.AdministratorsRecover;
 import org.kindling.peer.lab.scenario.rules.JoinFromSnapshot;
 import org.kindling.peer.lab.scenario.rules.MinersUpgrade;
@@ -151,6 +152,7 @@ public final class Scenarios {
             new ClocksApart(),
             new ClockAhead(),
             new MembersOnly(),
+            new SecretsMissed(),
             new InvitationUsedTwice(),
             new FounderGone(),
             new RandomAdministration(),

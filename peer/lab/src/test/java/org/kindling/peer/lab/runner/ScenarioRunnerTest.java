@@ -97,6 +97,7 @@ final class ScenarioRunnerTest {
                         "clocks-apart",
                         "clock-ahead",
                         "members-only",
+                        "secrets-missed",
                         "invitation-used-twice",
                         "founder-gone",
                         "random-administration",

@@ -52,6 +52,7 @@ public final class DialPlan implements ScheduledTask {
     private final Map<LinkId, Attempt> attempts = new LinkedHashMap<>();
     private long repairUntilMillis = Long.MIN_VALUE;
     private @Nullable DialFilter latestFilter;
+    private @Nullable Endpoint toVisit;
 
     /** The purpose of a dial. */
     private enum Purpose {
@@ -218,6 +219,7 @@ public final class DialPlan implements ScheduledTask {
             repairUntilMillis = Long.MIN_VALUE;
         }
         dialManual(nowMillis, dialFilter, out);
+        dialVisit(dialFilter, out);
         dialContacts(wanted(), nowMillis, dialFilter, out);
         if (isIdle() && feelerSchedule.isDueAt(nowMillis)) {
             dialFeeler(nowMillis, dialFilter, out);
@@ -267,6 +269,23 @@ public final class DialPlan implements ScheduledTask {
         Predicate<Contact> dialable = manual.and(dialable(dialFilter));
         for (Contact contact : book.choose(limits.manualMax(), nowMillis, dialable, Collections.emptySet())) {
             dial(contact, Purpose.LINK, dialFilter, out);
+        }
+    }
+
+    /** Dials this address of the book even if no link is missing: the handshake tells that peer where this one is. */
+    public void visit(Endpoint endpoint) {
+        toVisit = endpoint;
+    }
+
+    private void dialVisit(DialFilter dialFilter, Outbox out) {
+        Endpoint endpoint = toVisit;
+        toVisit = null;
+        if (endpoint != null && connectedPeers.outbound() >= target()) {
+            book.contacts().stream()
+                    .filter(contact -> contact.endpoints().contains(endpoint))
+                    .filter(dialable(dialFilter))
+                    .findFirst()
+                    .ifPresent(contact -> dial(contact, Purpose.LINK, dialFilter, out));
         }
     }
 

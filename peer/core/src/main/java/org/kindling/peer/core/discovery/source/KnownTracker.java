@@ -22,6 +22,9 @@ final class KnownTracker {
     private long soonestMillis;
     private int failures;
     private boolean isPending;
+    private boolean isLookupPending;
+    private long lookups;
+    private int lookupsSinceAnnounce;
     private boolean hasAnswered;
     private boolean isListed;
     private boolean isSilent;
@@ -178,6 +181,8 @@ final class KnownTracker {
     void asked(@Nullable Announce announce, List<Endpoint> endpoints, long nowMillis) {
         pendingAnnounce = announce;
         announcedEndpoints = endpoints;
+        isLookupPending = false;
+        lookupsSinceAnnounce = 0;
         isPending = true;
         queriedAtMillis = nowMillis;
         state = isSilent ? state : "asked";
@@ -239,5 +244,36 @@ final class KnownTracker {
         nextTryMillis = retryMillis;
         state = "silent: " + fault.text();
         return isChange;
+    }
+
+    /** Whether it has answered the latest announce, and got fewer {@link TrackerLookups} than this since. */
+    boolean isFreeForLookup(int most) {
+        return !isPending && hasAnswered && !isSilent && lookupsSinceAnnounce < most;
+    }
+
+    long lookups() {
+        return lookups;
+    }
+
+    /** @param lookup {@code null} for a BitTorrent tracker */
+    void lookupSent(@Nullable Announce lookup, long nowMillis) {
+        pendingAnnounce = lookup;
+        isPending = true;
+        isLookupPending = true;
+        queriedAtMillis = nowMillis;
+        lookups++;
+        lookupsSinceAnnounce++;
+    }
+
+    /**
+     * Ends the pending query if it is a lookup, whose result changes neither status nor schedule.
+     *
+     * @return whether it was one
+     */
+    boolean endLookup() {
+        boolean wasLookup = isLookupPending;
+        isPending &= !wasLookup;
+        isLookupPending = false;
+        return wasLookup;
     }
 }

@@ -37,7 +37,7 @@ import org.kindling.protocol.identity.PeerRecord;
  * queried again after 1 to 60 seconds while the peer is isolated (fewer than two links), and at most once per announce
  * interval while it is connected. Rationale: a tracker that comes back must not meet a burst of requests.
  *
- * <p>While the peer is connected no tracker is queried twice within 15 seconds, whatever interval it requests.
+ * <p>While the peer is connected no tracker gets two announces within 15 seconds, whatever interval it requests.
  * Rationale: each answer may cause dials to the peers it names.
  *
  * <p>BitTorrent trackers ({@link TrackerUrl}) serve thousands of unrelated swarms. They are queried ten seconds after
@@ -66,6 +66,7 @@ public final class TrackerSchedule implements PeerSource {
     private final ConnectedPeers connectedPeers;
     private final RandomChoices choices;
     private final TrackerAudit trackerAudit;
+    private final TrackerLookups lookups;
     private final List<KnownTracker> trackers = new ArrayList<>();
     private NetworkId listed;
     private boolean isPlanned;
@@ -94,6 +95,7 @@ public final class TrackerSchedule implements PeerSource {
         this.connectedPeers = connectedPeers;
         this.choices = choices;
         this.trackerAudit = trackerAudit;
+        this.lookups = new TrackerLookups(choices);
         List<String> names = setup.trackers();
         Optional<String> first = names.stream()
                 .filter(name -> TrackerUrl.swarm(name).isEmpty())
@@ -112,7 +114,9 @@ public final class TrackerSchedule implements PeerSource {
         PeerRecord self = context.self();
         boolean isNeeded = connectedPeers.size() == 0 && !book.hasResponsive();
         for (KnownTracker tracker : trackers) {
-            if (tracker.isPending() && nowMillis - tracker.queriedAtMillis() >= ANSWER_TIMEOUT_MILLIS) {
+            if (tracker.isPending()
+                    && nowMillis - tracker.queriedAtMillis() >= ANSWER_TIMEOUT_MILLIS
+                    && !tracker.endLookup()) {
                 silent(tracker, TrackerFault.Kind.NO_ANSWER.with("no answer"), nowMillis, out);
             }
             if (tracker.isListed() && !tracker.hasAnnounced(self.endpoints())) {
@@ -120,6 +124,12 @@ public final class TrackerSchedule implements PeerSource {
             }
             if (tracker.isDueAt(nowMillis) && !isPostponed(tracker, nowMillis)) {
                 ask(tracker, tracker.occasion(), Announce.WANT_MAX, nowMillis, isNeeded, self, out);
+            }
+            // A BitTorrent tracker names no keys, so removed members are dialled too: it is the last resort.
+            if (lookups.isDue(tracker) && (!tracker.isBitTorrent() || isNone())) {
+                calls++;
+                lookups.ask(tracker, self.expiryMillis(), nowMillis, out);
+                out.report(new TrackerFact.Asked(tracker.name(), false));
             }
         }
     }
@@ -257,6 +267,16 @@ public final class TrackerSchedule implements PeerSource {
         moved(nowMillis);
     }
 
+    /** From now on {@link TrackerLookups} for these ids follow each announce. */
+    public void lookUnder(List<NetworkId> earlier) {
+        lookups.use(earlier);
+    }
+
+    /** Ends the pending query of this tracker if it is a lookup. @return whether it was one */
+    public boolean endLookup(String name) {
+        return find(name).map(KnownTracker::endLookup).orElse(false);
+    }
+
     /** Announces to all trackers that list this peer that it stops. */
     public void leave(long nowMillis, PeerRecord self, Outbox out) {
         for (KnownTracker tracker : trackers) {
@@ -321,7 +341,7 @@ public final class TrackerSchedule implements PeerSource {
 
     public void silent(Event.TrackerSilent event, long nowMillis, Outbox out) {
         for (KnownTracker tracker : trackers) {
-            if (tracker.name().equals(event.tracker()) && tracker.isPending()) {
+            if (tracker.name().equals(event.tracker()) && tracker.isPending() && !tracker.endLookup()) {
                 long fromMillis = nowMillis + Math.min(event.pauseMillis(), PAUSE_MILLIS_MAX);
                 silent(tracker, event.fault(), fromMillis, out);
                 if (event.pauseMillis() == Event.TrackerSilent.FOR_EVER) {

@@ -13,6 +13,7 @@ import static org.kindling.peer.core.discovery.DiscoveryFixture.remembered;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerFact;
@@ -23,7 +24,9 @@ import org.kindling.peer.core.session.RemotePeer;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.announce.Announce;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NetworkId;
 
 class TrackerScheduleTest {
     private static final int MINUTE = 60_000;
@@ -428,5 +431,42 @@ class TrackerScheduleTest {
 
         assertThat(askedAt.get(0) - moved).isLessThanOrEqualTo(1_000);
         assertThat(askedAt).hasSizeGreaterThan(3);
+    }
+
+    @Test
+    void earlierIdsTakeTurnsTwoAfterEachAnnounceAndTheirRefusalIsNoFault() {
+        DiscoveryFixture fixture = newPeer();
+        List<NetworkId> earlier = IntStream.range(0, 6)
+                .mapToObj(i -> new NetworkId(Hash.sha256(new byte[] {(byte) i})))
+                .toList();
+        fixture.discovery.lookUnder(earlier);
+        List<Announce> lookups = new ArrayList<>();
+
+        for (int announces = 0; announces < 3; announces++) {
+            new DiscoveryFixture.SilentTracker(fixture, TRACKER).end();
+            for (int wakes = 0; wakes < 5; wakes++) {
+                seen.addAll(fixture.wake());
+                fixture.discovery.peerSources().question(TRACKER).ifPresent(lookups::add);
+                fixture.failTracker(TRACKER);
+            }
+        }
+
+        assertThat(lookups).extracting(Announce::network).containsExactlyInAnyOrderElementsOf(earlier);
+        assertThat(lookups)
+                .flatExtracting(lookup -> lookup.record().endpoints())
+                .isEmpty();
+        assertThat(facts(TrackerFact.Lost.class, seen)).isEmpty();
+    }
+
+    @Test
+    void recordsUnderARenewedIdArePassedOn() {
+        DiscoveryFixture fixture = newPeer();
+        NetworkId renewed = new NetworkId(Hash.ZERO);
+        RemotePeer member = RemotePeer.of(renewed, 1, new Endpoint("127.0.0.1", 7_000));
+
+        fixture.discovery.listUnder(renewed, fixture.now);
+        fixture.wake();
+
+        assertThat(fixture.trackerAnswers(TRACKER, member.record())).containsExactly(member.record());
     }
 }

@@ -342,7 +342,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public List<Remedy> remedies() {
-        return spec().voting().isOn() ? Advice.of(this, now.getAsLong()) : List.of();
+        return spec().voting().isOn() ? Advice.of(this, components.witness.isInDoubt(), now.getAsLong()) : List.of();
     }
 
     @Override

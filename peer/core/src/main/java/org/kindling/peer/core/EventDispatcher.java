@@ -206,6 +206,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
     public void trackerSilent(Event.TrackerSilent event) {
         components.discovery.peerSources().trackerSilent(event, nowMillis, components.out);
         components.localAddress.trackerSilent(event.tracker());
+        components.witness.silent(event);
     }
 
     @Override

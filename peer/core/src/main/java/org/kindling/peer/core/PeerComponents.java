@@ -110,7 +110,7 @@ final class PeerComponents {
         this.rules = new RuleHandler(setup, recoveredState.proposals(), chain, sessions, operations, out);
         this.rest = new Rest(setup.spec(), chain, mempool, this::hasMoreThanTransactions, nowMillis);
         this.stall = new LongStall(setup.spec(), chain, rest, sessions, nowMillis);
-        this.witness = new TimeWitness(chain, rest, sessions, mempool);
+        this.witness = new TimeWitness(chain, rest, sessions, mempool, recoveredState.signatures());
         this.sync = new Sync(limits.sync(), chain, setup.random(), quietMillis(setup.spec()), nowMillis);
         this.backpressure = new Backpressure(setup, chain, mempool, gossip);
         this.producer = producer(nowMillis);

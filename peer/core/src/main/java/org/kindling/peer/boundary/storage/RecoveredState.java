@@ -46,7 +46,11 @@ public record RecoveredState(
         /** Signatures may be missing, and the operator has confirmed that no running peer has received them. */
         ABANDONED,
         /** The disk has no signature, and nothing shows that this is the first start of the key. */
-        UNKNOWN
+        UNKNOWN;
+
+        public boolean isWithoutKnownLoss() {
+            return this == ON_DISK || this == UNKNOWN;
+        }
     }
 
     public RecoveredState {

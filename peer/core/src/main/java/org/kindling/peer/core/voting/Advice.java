@@ -19,7 +19,16 @@ public final class Advice {
     private Advice() {}
 
     /** As {@link PeerView#remedies}. */
-    public static List<Remedy> of(PeerView view, long nowMillis) {
+    public static List<Remedy> of(PeerView view, boolean isClockInDoubt, long nowMillis) {
+        List<Remedy> remedies = of(view, nowMillis);
+        return isClockInDoubt && !remedies.isEmpty()
+                ? Stream.concat(Stream.of(Remedy.of(Kind.CORRECT_CLOCK)), remedies.stream())
+                        .distinct()
+                        .toList()
+                : remedies;
+    }
+
+    private static List<Remedy> of(PeerView view, long nowMillis) {
         if (view.finality().hasConflict()) {
             return steps(Kind.REJOIN);
         }

@@ -91,17 +91,13 @@ public final class SigningHistory {
         this.start = spec.slotAt(nowMillis);
         this.checked = start;
         this.calm = start;
-        this.isComplete = isWithoutKnownLoss()
+        this.isComplete = signatures.isWithoutKnownLoss()
                 && (!recovered.lastSigned().equals(LastSigned.NOTHING)
                         || !hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, start));
     }
 
     void confirmFirstStart() {
         signatures = Signatures.ON_DISK;
-    }
-
-    private boolean isWithoutKnownLoss() {
-        return signatures == Signatures.ON_DISK || signatures == Signatures.UNKNOWN;
     }
 
     private boolean hasPassed(int checkpoints, Slot since, Slot now) {
@@ -206,7 +202,7 @@ public final class SigningHistory {
 
     /** Whether nothing shows that the key has ever signed. */
     private boolean isUnused(LastSigned known) {
-        return isWithoutKnownLoss() && known.equals(LastSigned.NOTHING) && !mayStartSecondHistory();
+        return signatures.isWithoutKnownLoss() && known.equals(LastSigned.NOTHING) && !mayStartSecondHistory();
     }
 
     private boolean mayStartSecondHistory() {
@@ -221,7 +217,7 @@ public final class SigningHistory {
      * @param known what the key has signed, as far as it is known
      */
     HistoryWait waitsFor(LastSigned known) {
-        if (isComplete || isWithoutKnownLoss() && !isMissing()) {
+        if (isComplete || signatures.isWithoutKnownLoss() && !isMissing()) {
             return HistoryWait.NONE;
         }
         if (mayStartSecondHistory() && chain.height().isGenesis()) {

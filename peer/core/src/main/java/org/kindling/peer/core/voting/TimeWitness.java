@@ -3,11 +3,13 @@ package org.kindling.peer.core.voting;
 import java.util.List;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -31,17 +33,25 @@ public final class TimeWitness {
 
     private static final int TRANSACTIONS_MAX = 64;
 
+    /** A link whose clock differs by more is a reason to look at this one. */
+    private static final long DOUBT_MILLIS = 10_000;
+
     private final Chain chain;
     private final Rest rest;
     private final Sessions sessions;
     private final Mempool mempool;
+    private final boolean mayBeFirstStart;
     private long trustedMillis;
     private boolean isMissing;
 
     /** Whether another clock has contradicted the present gap. */
     private boolean isDenied;
 
-    public TimeWitness(Chain chain, Rest rest, Sessions sessions, Mempool mempool) {
+    private boolean isRefusedByTracker;
+
+    public TimeWitness(
+            Chain chain, Rest rest, Sessions sessions, Mempool mempool, RecoveredState.Signatures signatures) {
+        this.mayBeFirstStart = signatures.isWithoutKnownLoss();
         this.chain = chain;
         this.rest = rest;
         this.sessions = sessions;
@@ -55,9 +65,10 @@ public final class TimeWitness {
 
     /** Called after each event. A time that is trusted stays so while it advances without a gap. */
     public void wake(long nowMillis) {
+
         RuleSet rules = rest.active().rules();
         long gapMax = rules.rests() ? rules.idleMillis() + GAP_MILLIS : LENIENT_GAP_MILLIS;
-        if (chain.height().isGenesis()) {
+        if (chain.height().isGenesis() && mayBeFirstStart) {
             return;
         }
         isMissing = gapMillis(nowMillis) > gapMax && !isWitnessed(nowMillis);
@@ -99,12 +110,29 @@ public final class TimeWitness {
 
     /** Takes the time from a correctly signed answer, unless the tracker runs on this machine. */
     public void answered(Event.TrackerAnswered answer, long nowMillis) {
+        isRefusedByTracker = false;
         String own = answer.reply().seenHost();
         if (IpAddress.parse(own).filter(IpAddress::isLoopback).isEmpty()
                 && !answer.tracker().contains("//" + own + ":")) {
             isDenied = !agrees(answer.reply().head().content().timeMillis() - nowMillis);
             trustedMillis = isDenied ? trustedMillis : nowMillis;
         }
+    }
+
+    /** A tracker does not answer a clock that is far off: it refuses the expiry of the record. */
+    public void silent(Event.TrackerSilent silence) {
+        String refusal = silence.fault().refusal();
+        if (refusal.equals(Fault.RECORD_TOO_LONG_LIVED.slug()) || refusal.equals(Fault.RECORD_EXPIRED.slug())) {
+            isDenied = true;
+            isRefusedByTracker = true;
+        }
+    }
+
+    /** Whether anything suggests that the local clock is wrong. */
+    public boolean isInDoubt() {
+        return isMissing
+                || isRefusedByTracker
+                || sessions.settled().stream().anyMatch(link -> Math.abs(link.clockOffsetMillis()) > DOUBT_MILLIS);
     }
 
     public void confirm(Instruction.ConfirmTime word, long nowMillis) {

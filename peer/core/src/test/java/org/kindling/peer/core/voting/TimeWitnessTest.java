@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.PeerFixture;
 
@@ -111,5 +112,17 @@ final class TimeWitnessTest {
 
         assertThat(advice(running(ahead.restarted(-YEAR))))
                 .containsExactly(Remedy.Kind.CORRECT_CLOCK, Remedy.Kind.FORK);
+    }
+
+    @Test
+    void aTrackerThatRefusesItsTimeOutweighsAPayment() {
+        PeerFixture later = running(before.restarted(YEAR));
+
+        later.step(new Event.TrackerSilent(
+                "http://tracker.test",
+                new TrackerFault(TrackerFault.Kind.REFUSED, "record-too-long-lived", "refused")));
+        pay(later, later.now);
+
+        assertThat(signedWithin(10, later)).isEmpty();
     }
 }

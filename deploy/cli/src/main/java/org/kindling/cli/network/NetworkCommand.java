@@ -1,12 +1,14 @@
 package org.kindling.cli.network;
 
+import org.kindling.cli.network.conflict.NetworkConflictCommand;
+import org.kindling.cli.network.conflict.NetworkRejoinCommand;
 import picocli.CommandLine.Command;
 
 /** {@code kindling network}: creates networks, verifies finality and recovers stalled networks. */
 @Command(
         name = "network",
         description =
-                "Create, upgrade, fork or move a network, verify which blocks are final, or recover a network that is stalled.",
+                "Create, upgrade, fork or move a network, verify which blocks are final, or recover a network that is stalled or split.",
         mixinStandardHelpOptions = true,
         subcommands = {
             NetworkCreateCommand.class,
@@ -15,7 +17,9 @@ import picocli.CommandLine.Command;
             NetworkExportCommand.class,
             NetworkImportCommand.class,
             NetworkVerifyCommand.class,
-            NetworkGoOnCommand.class
+            NetworkGoOnCommand.class,
+            NetworkConflictCommand.class,
+            NetworkRejoinCommand.class
         },
         footerHeading = "%nExample:%n",
         footer = "  kindling network create village --out village")

@@ -69,6 +69,7 @@ public final class Settings implements IDefaultValueProvider {
             "--again",
             "--on",
             "--take-over",
+            "--resend",
             "--force",
             "--dry-run",
             "--operator",

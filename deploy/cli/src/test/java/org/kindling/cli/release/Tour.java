@@ -248,6 +248,7 @@ final class Tour implements AutoCloseable {
     private void files() {
         see.run("network export {dir}/export --data {dir}/a");
         see.run("network import {dir}/export --data {dir}/imported");
+        see.run("network conflict {dir}/export --data {dir}/a");
     }
 
     @Override

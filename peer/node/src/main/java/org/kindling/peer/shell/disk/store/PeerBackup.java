@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.kindling.files.ChecksummedFile;
 import org.kindling.files.Draft;
 import org.kindling.files.PrivateFiles;
@@ -33,6 +34,7 @@ public record PeerBackup(Path data) {
     private static final List<String> LEDGER = List.of(
             DirectoryInventory.SPEC,
             DirectoryInventory.SPEC + ChecksummedFile.OLD,
+            DirectoryInventory.DROPPED,
             DirectoryInventory.BLOCKS,
             DirectoryInventory.OWN);
     private static final Pattern NEEDLESS =
@@ -47,20 +49,30 @@ public record PeerBackup(Path data) {
      * @return the size of the copy in bytes
      */
     public long copyTo(Path target, IntConsumer percent) throws IOException {
+        require(DirectoryInventory.KEY);
         return copyTo(target, file -> true, percent);
     }
 
     /** As {@link #copyTo}, without the node key, the address book and the files of the API. */
     public void copyLedgerTo(Path target) throws IOException {
+        // A ledger that was set aside has no key.
+        require(DirectoryInventory.KEY, DirectoryInventory.BLOCKS);
         copyTo(
                 target,
                 file -> LEDGER.contains(String.valueOf(file.getFileName())) || !data.equals(file.getParent()),
                 percent -> {});
     }
 
-    private long copyTo(Path target, Predicate<Path> isCopied, IntConsumer percent) throws IOException {
-        if (!Files.exists(data.resolve(DirectoryInventory.KEY))) {
+    private void require(String... anyOf) throws IOException {
+        if (Stream.of(anyOf).map(data::resolve).noneMatch(Files::exists)) {
             throw new IOException("'" + data + "' is no data directory of a peer");
+        }
+    }
+
+    private long copyTo(Path target, Predicate<Path> isCopied, IntConsumer percent) throws IOException {
+        if (new LedgerSwap(data).isUnfinished()) {
+            throw new IOException(
+                    "'kindling network rejoin' has not finished in '" + data + "'; run it again, or start that peer");
         }
         if (Draft.isTaken(target)) {
             throw new IOException("'" + target + "' already exists; choose another name");

@@ -58,7 +58,8 @@ public final class PeerFiles implements Closeable {
         new DirectoryInventory(directory).requireNoOtherFiles();
         requireKnownFormats(directory);
         PrivateFiles.createDirectory(directory);
-        return new PeerFiles(directory, DirectoryLock.take(directory, "peer", () -> {}), reports);
+        return new PeerFiles(
+                directory, DirectoryLock.take(directory, "peer", new LedgerSwap(directory)::finish), reports);
     }
 
     /**

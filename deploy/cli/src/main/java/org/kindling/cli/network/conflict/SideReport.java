@@ -1,0 +1,121 @@
+package org.kindling.cli.network.conflict;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.cli.support.Printer;
+import org.kindling.peer.core.chain.ConflictSide;
+import org.kindling.protocol.Printable;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.Transaction;
+
+/** What one side of a conflict has and the other lacks, for people and as JSON. */
+record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions) {
+
+    /**
+     * One payment, or another transaction.
+     *
+     * @param finalAt the time of its block; empty if it is not final on this side either
+     * @param fate if the other side goes on
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    record Line(
+            Hash id,
+            Optional<Instant> finalAt,
+            String sender,
+            String senderName,
+            long nonce,
+            Optional<String> to,
+            Optional<String> toName,
+            Optional<Long> amount,
+            Optional<String> reference,
+            String words,
+            ConflictSide.Fate fate) {}
+
+    static SideReport of(NetworkSpec spec, ConflictSide side, ConflictSide other) {
+        TransactionWords words = new TransactionWords(spec, side.names(), other.names());
+        return new SideReport(
+                side.lastFinal().height(),
+                time(side.lastFinal()),
+                side.missingOn(other).stream().map(entry -> line(entry, words)).toList());
+    }
+
+    private static Line line(ConflictSide.Entry entry, TransactionWords words) {
+        Transaction transaction = entry.transaction();
+        Optional<Address> to = entry.payment().map(Payment::to);
+        return new Line(
+                transaction.id(),
+                entry.block().map(SideReport::time),
+                words.address(transaction.sender()),
+                words.name(transaction.sender()),
+                transaction.body().nonce(),
+                to.map(words::address),
+                to.map(words::name),
+                entry.payment().map(payment -> payment.amount().units()),
+                PaymentReference.within(transaction)
+                        .or(() -> PaymentReference.in(transaction).map(PaymentReference::text)),
+                words.label(transaction.sender()) + " "
+                        + entry.payment()
+                                .map(words::payment)
+                                .orElseGet(() -> transaction.body().payload().fold(words)),
+                entry.fate());
+    }
+
+    static Instant time(BlockHeader block) {
+        return Instant.ofEpochMilli(block.timeMillis()).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    void print(Path ledger, Printer printer) {
+        printer.line("");
+        printer.line("only in '" + ledger + "', which is final up to " + finalTime
+                + (transactions.isEmpty() ? ": nothing" : ":"));
+        if (!transactions.isEmpty()) {
+            printer.table(
+                    List.of("final", "on the other side", "nonce", "transaction"),
+                    transactions.stream()
+                            .map(line -> List.of(
+                                    line.finalAt().map(Instant::toString).orElse("not yet"),
+                                    Slug.of(line.fate()),
+                                    Long.toString(line.nonce()),
+                                    line.words()
+                                            + line.reference()
+                                                    .map(text -> " (" + Printable.line(text) + ")")
+                                                    .orElse("")))
+                            .toList());
+        }
+    }
+
+    /** What to do about these transactions once their side is abandoned. */
+    void printAdvice(String resend, Printer printer) {
+        printer.line("");
+        transactions.stream()
+                .filter(line -> line.to().isPresent())
+                .map(Line::fate)
+                .distinct()
+                .sorted()
+                .forEach(fate -> printer.line(advice(fate, resend)));
+        if (transactions.stream().anyMatch(line -> line.to().isEmpty())) {
+            printer.line(
+                    "What is no payment has not happened: repeat removals, new keys and names that are still wanted.");
+        }
+    }
+
+    private static String advice(ConflictSide.Fate fate, String resend) {
+        return switch (fate) {
+            case VOID -> "void       not paid, and never will be: the payer pays again";
+            case OPEN -> "open       do not pay again; this sends the original, which counts only once: " + resend;
+            case REPEATED -> "repeated   do not pay again: the payer has sent the same amount to the same account here";
+            case DUPLICATE ->
+                "duplicate  repeated, but the original is still valid; the payer ends that with: kindling wallet cancel WALLET --nonce NONCE";
+        };
+    }
+}

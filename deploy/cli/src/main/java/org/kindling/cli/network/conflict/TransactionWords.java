@@ -1,0 +1,138 @@
+package org.kindling.cli.network.conflict;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.kindling.cli.support.Count;
+import org.kindling.peer.core.chain.state.GivenNames;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberName;
+
+/** What a transaction on one side of a conflict does, as words that follow the name of its sender. */
+final class TransactionWords implements Payload.Cases<String> {
+    private final NetworkSpec spec;
+    private final Map<Address, String> names = new HashMap<>();
+
+    /** Accounts that a payment by their name may not reach on the other side. */
+    private final Set<Address> namedOtherwise = new HashSet<>();
+
+    TransactionWords(NetworkSpec spec, GivenNames own, GivenNames other) {
+        this.spec = spec;
+        for (PublicKey key : own.keys()) {
+            names.put(Address.of(key), own.shown(key));
+            if (!own.shown(key).equals(other.shown(key))) {
+                namedOtherwise.add(Address.of(key));
+            }
+        }
+    }
+
+    String address(Address address) {
+        return address.text(spec.addressPrefix());
+    }
+
+    String name(Address address) {
+        return names.getOrDefault(address, "");
+    }
+
+    String label(Address address) {
+        if (name(address).isEmpty()) {
+            return address(address);
+        }
+        return namedOtherwise.contains(address) ? address(address) + " (" + name(address) + ")" : name(address);
+    }
+
+    private String label(PublicKey key) {
+        return label(Address.of(key));
+    }
+
+    private String amount(Amount amount) {
+        return spec.unit().text(amount.units());
+    }
+
+    String payment(Payment payment) {
+        return "pays " + amount(payment.amount()) + " to " + label(payment.to());
+    }
+
+    @Override
+    public String transfer(Payload.Transfer payload) {
+        return payload.payments().stream().map(this::payment).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public String inscription(Payload.Inscription payload) {
+        return "stores " + Count.of(payload.content().size(), "byte");
+    }
+
+    @Override
+    public String notarisation(Payload.Notarisation payload) {
+        return "notarises " + payload.document().hex();
+    }
+
+    @Override
+    public String stake(Payload.Stake payload) {
+        return "stakes " + amount(payload.amount()) + " on " + label(payload.validator());
+    }
+
+    @Override
+    public String unstake(Payload.Unstake payload) {
+        return "unstakes " + amount(payload.amount()) + " from " + label(payload.validator());
+    }
+
+    @Override
+    public String withdrawal(Payload.Withdrawal payload) {
+        return "withdraws " + amount(payload.amount()) + " from " + label(payload.validator());
+    }
+
+    @Override
+    public String goOn(Payload.GoOn payload) {
+        return payload.recovery().content().absent().stream()
+                .map(this::label)
+                .collect(Collectors.joining(", ", "excludes ", ""));
+    }
+
+    @Override
+    public String join(Payload.Join payload) {
+        return "joins as " + payload.credential().grant().content().role().word();
+    }
+
+    @Override
+    public String changeMember(Payload.ChangeMember payload) {
+        MemberChange.Content change = payload.change().content();
+        String member = label(change.member());
+        return change.isNotice()
+                ? "gives notice to " + member
+                : change.role()
+                        .map(role -> "gives " + member + " the role " + role.word())
+                        .orElse("revokes " + member);
+    }
+
+    @Override
+    public String ofVersion2(PayloadV2 payload) {
+        if (payload instanceof PayloadV2.Rename rename) {
+            return "names " + address(Address.of(rename.member())) + " '" + MemberName.shown(rename.name()) + "'";
+        }
+        if (payload instanceof PayloadV2.RecoverKeys recover) {
+            return "starts to recover the keys of "
+                    + label(recover.recovery().content().account());
+        }
+        if (payload instanceof PayloadV2.SetKeys) {
+            return "changes its keys";
+        }
+        if (payload instanceof PayloadV2.RenewSecret) {
+            return "renews the secret";
+        }
+        if (payload instanceof PayloadV2.Ready) {
+            return "begins to validate";
+        }
+        return "brings an inheritance of " + amount(((PayloadV2.Inherit) payload).units());
+    }
+}

@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +27,7 @@ import org.kindling.tracker.Patience;
  *   <li>e0c625c: two validators, one closed cleanly and one killed with SIGKILL, and a tracker.
  *   <li>9e8d7a8: a miner with frozen blocks and a snapshot; the validator of a private network with an encrypted
  *       node key, and its export; an encrypted wallet.
+ *   <li>e06d6fb-future: a validator that ran with a clock a year ahead, while a key recovery of 14 days was open.
  * </ul>
  *
  * <p>The expected values are what that release itself reports for them.
@@ -173,6 +177,39 @@ final class ReleasedDataIT {
         assertThat(imported.out())
                 .as(imported.err())
                 .contains("dbd0903e4942a3ffa05ac7b92ee5472517319d263ae2c864d1f6b86c74fa4720");
+    }
+
+    @Test
+    @Tag("interop")
+    void aForkLeavesAFinalBlockOfTheFutureBehind() throws Exception {
+        unpack("e06d6fb-future");
+        List<String> nextDay =
+                ValidatorCluster.clockAhead(Duration.between(Instant.now(), Instant.parse("2026-12-30T00:00:00Z")));
+
+        Kindling.Said forked = Kindling.start(
+                        nextDay, directory, "network", "fork", "next", "--out", "next", "--data", "me")
+                .end();
+
+        assertThat(forked.err()).contains("ends in the future");
+        assertThat(forked.out())
+                .contains("10000000.00 EUR", "recovery of the keys of Anna")
+                .doesNotContain("unknown value");
+        String start =
+                "peer --network next --data fork --validator next/validator-1.wallet --listen 127.0.0.1:0 --no-map-port --no-punch --json";
+        try (Kindling peer = Kindling.start(nextDay, directory, start.split(" ", -1))) {
+            peer.ready();
+            Patience.until(
+                    "Anna has her name and balance",
+                    () -> CommandOutput.by("wallet", "balance", "Anna", "--data", file("fork"))
+                            .out()
+                            .contains("5.00"));
+            Kindling.Said paid = Kindling.start(
+                            nextDay,
+                            directory,
+                            "wallet send anna.wallet --to founder=5 --data fork --wait final".split(" ", -1))
+                    .end();
+            assertThat(paid.exitCode()).as(paid.err()).isZero();
+        }
     }
 
     private String file(String name) {

@@ -208,11 +208,11 @@ final class ValidatorCluster implements AutoCloseable {
     }
 
     /**
-     * Restarts a validator with a clock that is ahead, or behind if negative.
+     * The words before a command that runs with a shifted clock.
      *
      * <p>Rationale for the last variable: without it every timed wait of the JVM ends at once, which keeps a core busy.
      */
-    void beginAgainAhead(int number, Duration ahead) throws Exception {
+    static List<String> clockAhead(Duration ahead) throws Exception {
         assertThat(FAKETIME).as("apt-get install faketime").exists();
         List<String> clock = List.of(
                 "env",
@@ -221,7 +221,12 @@ final class ValidatorCluster implements AutoCloseable {
                 "FAKETIME_DONT_FAKE_MONOTONIC=1",
                 "FAKETIME_FORCE_MONOTONIC_FIX=0");
         assertThat(isAhead(clock, ahead)).as("the clock is ahead by %s", ahead).isTrue();
-        begin(clock, number);
+        return clock;
+    }
+
+    /** Starts a validator again with a {@link #clockAhead}. */
+    void beginAgainAhead(int number, Duration ahead) throws Exception {
+        begin(clockAhead(ahead), number);
         running.get(number).ready();
     }
 

@@ -79,6 +79,7 @@ final class RejoinIT {
 
         // Ben still runs with the abandoned side, which is the later one.
         start(left);
+        // With a withdrawn invitation it is no longer admitted.
         if (!isInvitationWithdrawn) {
             Patience.until(
                     "the two sides are linked",
@@ -88,7 +89,7 @@ final class RejoinIT {
         assertThat(Club.json(run(left, "network", "conflict", "--resend", "--json"))
                         .path("resent"))
                 .hasSize(1);
-        Patience.until("the open payment arrives", () -> annasBalance(left) == 301);
+        Patience.until("the open payment arrives", () -> spentByDora(left) == 301);
         awaitRest(left);
         assertThat(run(left, "network", "conflict").out())
                 .contains("the payer pays again")
@@ -111,7 +112,7 @@ final class RejoinIT {
         appoint(kept, validator(left));
         run(left, "wallet", "send", club.path("dora.wallet"), "--to", "Anna=4000", "--wait", "final");
         for (String peer : List.of(kept, left, "Ben")) {
-            Patience.until(peer + " has each payment once", () -> annasBalance(peer) == 4321);
+            Patience.until(peer + " has each payment once", () -> spentByDora(peer) == 4321);
             assertThat(club.read(peer, "/v1/finality").path("validatorCount").asInt())
                     .isEqualTo(2);
         }
@@ -202,10 +203,11 @@ final class RejoinIT {
         return club.key(peer.equals("me") ? "club/validator-1.wallet" : peer);
     }
 
-    private long annasBalance(String peer) throws IOException {
-        return club.read(peer, "/v1/members/" + club.key("Anna"))
-                .path("balance")
-                .asLong();
+    private long spentByDora(String peer) throws IOException {
+        return 9000
+                - club.read(peer, "/v1/members/" + club.key("dora.wallet"))
+                        .path("balance")
+                        .asLong();
     }
 
     private LastSigned lastSigned(String peer) throws IOException {

@@ -115,7 +115,7 @@ public final class NetworkConflictCommand implements Runnable {
                             open.id(),
                             e.fault(),
                             words.label(open.sender()) + " "
-                                    + open.body().payload().fold(words) + ": " + e.fault()));
+                                    + open.body().payload().fold(words) + ": " + e.getMessage()));
                 } catch (IOException e) {
                     throw CommandFailed.ofRequest(e);
                 }

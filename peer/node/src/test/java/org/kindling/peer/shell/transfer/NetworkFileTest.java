@@ -48,6 +48,21 @@ final class NetworkFileTest {
     }
 
     @Test
+    void aRejoinThatIsRefusedChangesNothing() throws IOException {
+        Path data = directory.resolve("old");
+        LongChain.write(data, 3);
+        export();
+        String[] before = data.toFile().list();
+        NetworkRejoin rejoin = new NetworkRejoin(data, file());
+
+        assertThatThrownBy(rejoin::run).isInstanceOf(LedgerComparison.Mismatch.class);
+        Files.write(file(), Arrays.copyOf(Files.readAllBytes(file()), 100));
+        assertThatThrownBy(rejoin::run).isInstanceOf(NetworkFile.Invalid.class);
+
+        assertThat(data.toFile().list()).containsExactlyInAnyOrder(before);
+    }
+
+    @Test
     void onlyTheOwnerCanReadTheFileAndNothingElseIsLeft() throws IOException {
         LongChain.write(directory.resolve("old"), 3);
 

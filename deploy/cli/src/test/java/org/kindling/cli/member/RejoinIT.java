@@ -79,21 +79,17 @@ final class RejoinIT {
 
         // Ben still runs with the abandoned side, which is the later one.
         start(left);
-        // With a withdrawn invitation it is no longer admitted.
-        if (!isInvitationWithdrawn) {
-            Patience.until(
-                    "the two sides are linked",
-                    () -> club.read(left, "/v1/status").path("links").asInt() > 0);
-        }
+        Patience.until(
+                "the two sides have met",
+                () -> club.read(left, "/v1/finality").path("state").asText().equals("conflict"));
         start(kept);
         assertThat(Club.json(run(left, "network", "conflict", "--resend", "--json"))
                         .path("resent"))
                 .hasSize(1);
         Patience.until("the open payment arrives", () -> spentByDora(left) == 301);
-        awaitRest(left);
-        assertThat(run(left, "network", "conflict").out())
-                .contains("the payer pays again")
-                .doesNotContain("300 EUR");
+        Patience.until(
+                "it is final", () -> !run(left, "network", "conflict").out().contains("300 EUR"));
+        assertThat(run(left, "network", "conflict").out()).contains("the payer pays again");
         pay(left, "Anna=20");
         assertThat(run(left, "network", "conflict").out()).contains("repeated").doesNotContain("the payer pays again");
         assertThat(Club.json(run(left, "network", "conflict", "--resend", "--json"))
@@ -103,6 +99,10 @@ final class RejoinIT {
         club.stop("Ben");
         assertThat(rejoin("Ben", kept).path("needs").asText())
                 .isEqualTo(isInvitationWithdrawn ? "invitation" : "nothing");
+        for (String peer : List.of(kept, left)) {
+            club.stop(peer);
+            start(peer);
+        }
         PeerOptions ben = PeerOptions.in(directory.resolve("Ben"));
         if (isInvitationWithdrawn) {
             ben = ben.invitedBy(CapsuleArgument.read(invite(kept, "Ben", "second.invitation")));

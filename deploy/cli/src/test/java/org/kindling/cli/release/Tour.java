@@ -133,6 +133,8 @@ final class Tour implements AutoCloseable {
         see.send("POST {peer}/v1/peers {\"endpoint\":\"127.0.0.1:{other}\"}", "{token}");
         see.send("DELETE {peer}/v1/peers/127.0.0.1:{other}", "{token}");
         see.send("DELETE {peer}/v1/mining", "{token}");
+        see.send("POST {peer}/v1/first-start", "{token}");
+        see.run("confirm first-start --data {dir}/a");
         see.send("POST {peer}/v1/mining", "{token}");
         see.send("POST {peer}/v1/instructions/stop-mining {}", "{token}");
         see.send("POST {peer}/v1/instructions/mine {}", "{token}");

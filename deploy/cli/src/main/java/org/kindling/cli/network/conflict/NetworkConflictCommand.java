@@ -137,8 +137,8 @@ public final class NetworkConflictCommand implements Runnable {
             printer.json(result);
             return;
         }
-        printer.line((result.conflict() ? "conflict" : "no conflict") + ": the ledgers agree up to "
-                + result.sharedTime() + ", block " + result.sharedHeight());
+        printer.line((result.conflict() ? "" : "no conflict: ") + "the ledgers agree up to " + result.sharedTime()
+                + ", block " + result.sharedHeight());
         if (!result.conflict()) {
             return;
         }

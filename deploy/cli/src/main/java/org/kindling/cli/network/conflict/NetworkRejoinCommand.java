@@ -133,6 +133,7 @@ public final class NetworkRejoinCommand implements Runnable {
                 result.needs() == Need.INVITATION
                         ? "  start with a new invitation from that side: kindling peer --join INVITATION" + option
                         : "  start the peer, without its old invitation: kindling peer" + option);
+        printer.line("  when all peers have rejoined, restart those that still report the conflict");
         printer.line("  once it has caught up, see what to pay again: kindling network conflict" + option);
         result.formerValidators()
                 .forEach(key -> printer.line(

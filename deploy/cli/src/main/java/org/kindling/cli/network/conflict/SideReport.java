@@ -105,7 +105,7 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
                 .forEach(fate -> printer.line(advice(fate, resend)));
         if (transactions.stream().anyMatch(line -> line.to().isEmpty())) {
             printer.line(
-                    "What is no payment has not happened: repeat removals, new keys and names that are still wanted.");
+                    "The other transactions do not count either: repeat removals, new keys and names that are still wanted.");
         }
     }
 

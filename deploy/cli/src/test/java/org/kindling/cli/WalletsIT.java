@@ -7,6 +7,8 @@ import static org.kindling.cli.ClubFixture.succeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.ApiRoute;
@@ -22,18 +25,23 @@ import org.kindling.api.SessionRoutes;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.SessionRequest;
+import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.light.FinalWatch;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.files.FileHash;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.Signature;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.SignIn;
 import org.kindling.protocol.proof.WalletLink;
@@ -193,6 +201,118 @@ final class WalletsIT {
             assertThat(isRefused(VerifiedClient.connect(link(club, "me"), next, old.publicKey()), old))
                     .isFalse();
         }
+    }
+
+    @Test
+    @Tag("processes")
+    void proofsAndLinksFollowAnExclusionByAnInvitedAdministrator() throws Exception {
+        try (ClubFixture club = club()) {
+            club.serveWallets(club.startValidator());
+            Wallet eve = Wallet.create(directory.resolve("eve.wallet"));
+            VerifiedClient.connect(
+                            WalletLink.parse(
+                                    club.decide("invite", "create", "--phone", "--role", "admin", "--name", "Eve")
+                                            .out()),
+                            eve)
+                    .join();
+            club.serveWallets(club.join("second", "validator"));
+            club.until(
+                    "second",
+                    "it votes",
+                    status -> status.at("/membership/countsAsValidator").asBoolean());
+            String id = send(club, "--to", "Eve=1").out().strip();
+            WalletLink link = link(club, "second");
+            String lost = Wallet.open(directory.resolve("club/validator-1.wallet"))
+                    .publicKey()
+                    .hex();
+            club.stop("me");
+            succeed("wallet", "send", club.path("club/founder.wallet"), "--to", "Eve=1", "--data", club.path("second"));
+            club.until(
+                    "second",
+                    "finality stalls",
+                    status -> status.at("/finality/state").asText().equals("stalled"));
+
+            succeed(
+                    "network",
+                    "recover",
+                    "--exclude",
+                    lost,
+                    "--admin-key",
+                    club.path("eve.wallet"),
+                    "--wait",
+                    "final",
+                    "--data",
+                    club.path("second"));
+
+            succeed("prove", id, "--proof", club.path("paid.proof"), "--data", club.path("second"));
+            succeed(
+                    "verify",
+                    club.path("paid.proof"),
+                    "--fingerprint",
+                    link.fingerprint().hex());
+            assertThat(VerifiedClient.connect(link, eve)
+                            .account(eve.address())
+                            .balance()
+                            .units())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theClockOfAWalletLetsAValidatorContinueAfterMonths() throws Exception {
+        try (ClubFixture club = club()) {
+            Instant then = Instant.now().minus(Duration.ofDays(200));
+            NetworkSpec spec = foundedAt(then, NetworkFiles.read(directory.resolve("club")));
+            KeyPair validator =
+                    Wallet.open(directory.resolve("club/validator-1.wallet")).key();
+            Wallet founder = Wallet.open(directory.resolve("club/founder.wallet"));
+            club.start(club.options("me").of(spec));
+            club.stop("me");
+            try (Backdating past = new Backdating(then)) {
+                past.join(directory.resolve("me"), Endpoint.parse("127.0.0.1:4711"), validator);
+                past.run(Duration.ofMinutes(1));
+            }
+            RunningPeer peer =
+                    club.start(club.options("me").validating(validator).takingOver());
+            WalletUrl url = club.serveWallets(peer);
+            Patience.until("the validator waits", () -> awaitsTime(peer));
+            WalletLink link = link(club, "me");
+            PeerClient stranger = PeerClient.of(url.text());
+            PeerClient member = PeerClient.of(url.text(), signIn(stranger, link, url, founder.key()));
+
+            assertStatus(401, () -> stranger.proof(PeerRoutes.PROOF.at()));
+            member.call(PeerRoutes.PROOF.at().with("time", then.toEpochMilli()));
+
+            assertThat(awaitsTime(peer))
+                    .as("after a stranger and a clock that disagrees")
+                    .isTrue();
+            assertThat(VerifiedClient.connect(link, founder)
+                            .account(founder.address())
+                            .balance()
+                            .units())
+                    .isPositive();
+        }
+    }
+
+    private static boolean awaitsTime(RunningPeer peer) {
+        return peer.node().ask(PeerView::unconfirmedTimeMillis).await() > 0;
+    }
+
+    private static NetworkSpec foundedAt(Instant time, NetworkSpec spec) {
+        return new NetworkSpec(
+                spec.name(),
+                time.toEpochMilli(),
+                spec.addressPrefix(),
+                spec.rulesId(),
+                spec.rules(),
+                spec.blockReward(),
+                spec.feePerKibMin(),
+                spec.allocations(),
+                spec.voting(),
+                spec.membership(),
+                spec.firstRules(),
+                spec.inheritance(),
+                spec.unit());
     }
 
     @Test

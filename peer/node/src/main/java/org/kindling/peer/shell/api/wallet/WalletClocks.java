@@ -31,7 +31,7 @@ final class WalletClocks {
         this.peer = peer;
     }
 
-    /** Completes at once, unless a wallet has just ended the wait: then when a new state is final, or in five seconds. */
+    /** If a wallet has just ended the wait, completes when a new state is final, or after five seconds. */
     Future<Void> confirm(RoutingContext context) {
         Instruction word = new Instruction.ConfirmTime(Parameters.height(context, "time").stream()
                 .mapToLong(Height::value)

@@ -365,7 +365,7 @@ final class BodyHandler {
 
     private Optional<ChainChange> moveHeadIfBetter(BlockNode node) {
         boolean isBetter = node.isHeavierThan(applied.tip()) || !tree.isViable(applied.tip());
-        return isBetter && tree.isViable(node) ? Optional.of(moveHeadTo(node)) : Optional.empty();
+        return isBetter && tree.isViable(node) ? Optional.of(moveHeadTo(node)) : moveToViableHead();
     }
 
     private ChainChange moveHeadTo(BlockNode node) {

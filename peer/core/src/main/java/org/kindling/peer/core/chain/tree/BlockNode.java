@@ -162,6 +162,16 @@ public final class BlockNode {
     public void keepState(LedgerState kept) {
         state = kept;
         laggingJustifiedSlot = kept.votes().laggingJustifiedSlot().orElse(null);
+        // Its ancestors have had their chance to be followed by the missing votes; a head there could never grow.
+        for (BlockNode below = parent; below != null && below.startsLag(laggingJustifiedSlot); below = below.parent) {
+            below.laggingJustifiedSlot = laggingJustifiedSlot;
+        }
+    }
+
+    private boolean startsLag(@Nullable Slot justified) {
+        return laggingJustifiedSlot == null
+                && state != null
+                && state.votes().justified().slot().equals(justified);
     }
 
     /**

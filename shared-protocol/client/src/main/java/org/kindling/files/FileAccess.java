@@ -12,6 +12,7 @@ import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
@@ -92,6 +93,12 @@ public final class FileAccess {
      */
     public static boolean isOnWindows(Path file) {
         return file.getFileSystem().getSeparator().equals("\\");
+    }
+
+    /** When a file was last changed or put in its place: the time stamp that no copy preserves. */
+    public static FileTime arrival(Path file) throws IOException {
+        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        return (FileTime) Files.getAttribute(file, isUnix ? "unix:ctime" : "creationTime");
     }
 
     private static boolean hasPermissions(Path file) {

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.Optional;
+import org.kindling.files.FileAccess;
 import org.kindling.peer.core.voting.SigningHistory;
 import org.kindling.protocol.crypto.Hash;
 
@@ -39,7 +39,7 @@ public final class FirstStartMark {
             return false;
         }
         long writtenMillis = Long.parseLong(mark.get().directory());
-        return Math.abs(arrival(file).toMillis() - writtenMillis) <= WRITE_MILLIS_MAX
+        return Math.abs(FileAccess.arrival(file).toMillis() - writtenMillis) <= WRITE_MILLIS_MAX
                 && nowMillis - writtenMillis <= SigningHistory.FOUNDING_MILLIS;
     }
 
@@ -48,11 +48,5 @@ public final class FirstStartMark {
         Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
         return Hash.sha256(String.valueOf(key == null ? directory : key).getBytes(StandardCharsets.UTF_8))
                 .hex();
-    }
-
-    /** The time stamp that no copy preserves. */
-    private static FileTime arrival(Path file) throws IOException {
-        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
-        return (FileTime) Files.getAttribute(file, isUnix ? "unix:ctime" : "creationTime");
     }
 }

@@ -3,10 +3,12 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +20,7 @@ import org.kindling.tracker.Patience;
 /** Members behind real NAT routers and firewalls, none of which lets a connection in. Needs root. */
 @Tag("interop")
 final class HolePunchingInteropIT {
+    private static final String NFT = "/usr/sbin/nft";
     private static final String TRACKER_PORT = "7070";
 
     @TempDir
@@ -57,7 +60,7 @@ final class HolePunchingInteropIT {
 
     @Test
     void invitedMembersLinkAndMeetAgainWithoutTheTracker() throws Exception {
-        try (Homes homes = new Homes(directory)) {
+        inHomes(homes -> {
             Machine host = homes.host();
             Home shared = homes.home(Router.SILENT, 2);
             Member founder = new Member("founder", shared.machine(0), 7001);
@@ -92,22 +95,15 @@ final class HolePunchingInteropIT {
             peers.addAll(List.of(founder.start(founding), housemate.start(), remote.start()));
             peers.get(peers.size() - 1).ready();
 
-            try {
-                remote.awaitLinks(2);
-                housemate.awaitLinks(2);
-            } catch (AssertionError unlinked) {
-                for (Kindling peer : peers) {
-                    unlinked.addSuppressed(new AssertionError(peer.story()));
-                }
-                throw unlinked;
-            }
+            remote.awaitLinks(2);
+            housemate.awaitLinks(2);
             assertThat(remote.links()).contains("punched-by-clock");
-        }
+        });
     }
 
     @Test
     void anInvitationWorksThroughIpv6FirewallsAndNamesNatWhereNothingDoes() throws Exception {
-        try (Homes homes = new Homes(directory)) {
+        inHomes(homes -> {
             Machine host = homes.dualStackHost();
             Home home = homes.home(Router.RANDOM_PORTS);
             home.addIpv6();
@@ -142,6 +138,35 @@ final class HolePunchingInteropIT {
             Member remedy = new Member("remedy", host, 7004);
             remedy.start("--join", invitation).ready();
             remedy.awaitLinks(1);
+        });
+    }
+
+    /** Each refusal renews a router's closed entry for 10 s, and that must be gone at the next rendezvous. */
+    @Test
+    void aRefusedPunchLetsTheRoutersForgetItBeforeTheNextRendezvous() throws Exception {
+        inHomes(homes -> {
+            Machine caller = homes.home(Router.SILENT).machine();
+            Home refusing = homes.home(Router.RESETTING);
+            homes.delay(Duration.ofMillis(100));
+            refusing.router().exec(NFT, "insert rule inet router unsolicited tcp flags syn counter");
+
+            caller.startOther(PunchProgram.class, refusing.publicAddress()).end();
+
+            String chain = refusing.router().exec(NFT, "--json", "list chain inet router unsolicited");
+            assertThat(new ObjectMapper().readTree(chain).findValue("packets").asInt())
+                    .as("requests in 3 s, with round trips of 200 ms or more")
+                    .isBetween(1, 16);
+        });
+    }
+
+    private void inHomes(ThrowingConsumer<Homes> test) throws Exception {
+        try (Homes homes = new Homes(directory)) {
+            try {
+                test.accept(homes);
+            } catch (AssertionError failure) {
+                homes.explain(failure);
+                throw failure;
+            }
         }
     }
 

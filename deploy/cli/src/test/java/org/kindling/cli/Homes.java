@@ -59,6 +59,7 @@ public final class Homes implements AutoCloseable {
 
     private final Namespaces namespaces = new Namespaces();
     private final List<Kindling> programs = new ArrayList<>();
+    private final List<Home> homes = new ArrayList<>();
     private final List<Miniupnpd> daemons = new ArrayList<>();
     private final Path directory;
     private final String internet;
@@ -124,6 +125,7 @@ public final class Homes implements AutoCloseable {
         if (kind == Router.IPV6_ONLY || kind == Router.DUAL_STACK) {
             home.addIpv6();
         }
+        homes.add(home);
         return home;
     }
 
@@ -149,6 +151,17 @@ public final class Homes implements AutoCloseable {
         if (isFirst) {
             ip(internet, "-4 route add default dev " + TUN + " table " + DELAY_TABLE);
             ip(internet, "-6 route add default dev " + TUN + " table " + DELAY_TABLE);
+        }
+    }
+
+    /** Adds to a failure what the routers track and what the programs have said. */
+    public void explain(AssertionError failure) throws IOException, InterruptedException {
+        for (Home home : homes) {
+            failure.addSuppressed(
+                    new AssertionError("conntrack -L at " + home.publicAddress() + ":\n" + home.connections()));
+        }
+        for (Kindling program : programs) {
+            failure.addSuppressed(new AssertionError(program.story()));
         }
     }
 
@@ -331,6 +344,11 @@ public final class Homes implements AutoCloseable {
             addIpv4(edge, site + ".0.1.", publicHost);
             flushConnections();
             return publicAddress();
+        }
+
+        /** The TCP connections that the router tracks, one a line. */
+        private String connections() throws IOException, InterruptedException {
+            return Namespaces.runIn(router, "/usr/sbin/conntrack", "-L", "-p", "tcp");
         }
 
         /** Makes the routers forget all connections, as a restart does. Outbound packets create them anew. */

@@ -105,6 +105,7 @@ final class PunchPlan {
                 && sessions.find(node).isEmpty()
                 && !sessions.unsettled().contains(node)
                 && !punches.isRunning(node)
+                && !punches.needsQuiet(node, nowMillis)
                 && !sessions.isDiscouraged(node, nowMillis)
                 && !sessions.bans().isBanned(Optional.of(node), "", nowMillis);
     }

@@ -33,6 +33,9 @@ final class Punches {
     /** A failure is reported for so long; it is repeated sooner while the other peer runs. */
     private static final long REPORTED_MILLIS = 2 * RETRY_MILLIS_MAX;
 
+    /** Linux routers keep a closed entry for 10 s, and the last 2 s of a punch send no new request. */
+    private static final long QUIET_MILLIS = 9_000;
+
     private final Limits.Discovery limits;
     private final Discovery discovery;
     private final RandomChoices choices;
@@ -163,6 +166,18 @@ final class Punches {
     boolean isDue(NodeId node, long nowMillis) {
         Tries earlier = tries.get(node);
         return !isRunning(node) && (earlier == null || nowMillis >= earlier.nextMillis);
+    }
+
+    /**
+     * Whether agreed punches with this node fail repeatedly, and the latest has just ended. Rationale: offers of both
+     * ends and the rendezvous together would never leave the routers time to forget an entry that blocks them.
+     */
+    boolean needsQuiet(NodeId node, long nowMillis) {
+        Tries earlier = tries.get(node);
+        return earlier != null
+                && earlier.cause == Reachability.Cause.BLOCKED
+                && earlier.failures > 1
+                && nowMillis - earlier.failedMillis < QUIET_MILLIS;
     }
 
     /** Whether the latest offer to this node got no answer. */

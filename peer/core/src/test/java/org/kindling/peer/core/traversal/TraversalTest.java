@@ -150,6 +150,27 @@ class TraversalTest {
     }
 
     @Test
+    void afterTwoFailedPunchesTheRoutersGetTimeToForgetThem() {
+        register(OTHER_NODE);
+        for (int punch = 0; punch < 2; punch++) {
+            while (offersSent().isEmpty()) {
+                home.pass(100);
+            }
+            signal(new Signal.Introduce(
+                    offer(Offer.Step.ANSWER, offersSent().get(0).nonce(), THEIRS)));
+            home.actions.clear();
+        }
+
+        for (int second = 0; second < 13; second++) {
+            home.pass(1_000);
+        }
+        assertThat(offersSent()).isEmpty();
+        home.pass(4_000);
+
+        assertThat(offersSent()).hasSize(1);
+    }
+
+    @Test
     void aBannedPeerGetsNoAnswer() {
         register();
         home.step(new Event.Instructed(new Instruction.Ban(THEIRS.host(), "a test", 60_000)));

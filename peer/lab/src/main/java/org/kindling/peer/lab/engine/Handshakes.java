@@ -22,6 +22,7 @@ final class Handshakes {
 
     private static final long PUNCH_PAUSE_NANOS = 15 * MILLI;
     private static final int PUNCH_TRIES_MAX = 150;
+    private static final long PUNCH_TRYING_NANOS_MAX = 3_000 * MILLI;
 
     /** How long an accepted connection may take for TLS. */
     private static final long ACCEPT_NANOS = 10_000 * MILLI;
@@ -49,6 +50,7 @@ final class Handshakes {
         private final Action.@Nullable Dial dial;
         private final boolean isPunch;
         private int tries;
+        private long begunNanos;
         private long triedNanos;
         private boolean isOver;
 
@@ -136,6 +138,9 @@ final class Handshakes {
         }
         attempt.tries++;
         attempt.triedNanos = simulation.eventQueue().nanos();
+        if (attempt.tries == 1) {
+            attempt.begunNanos = attempt.triedNanos;
+        }
         if (used != null) {
             simulation.faultCounts().count("endpoints-in-use");
             refused(attempt, "address already in use");
@@ -158,7 +163,8 @@ final class Handshakes {
     private void refused(Attempt attempt, String reason) {
         if (!attempt.isPunch) {
             fail(attempt, reason);
-        } else if (attempt.tries < PUNCH_TRIES_MAX) {
+        } else if (attempt.tries < PUNCH_TRIES_MAX
+                && simulation.eventQueue().nanos() - attempt.begunNanos <= PUNCH_TRYING_NANOS_MAX) {
             long pauseNanos = attempt.triedNanos
                     + PUNCH_PAUSE_NANOS
                     - simulation.eventQueue().nanos();

@@ -27,6 +27,11 @@ final class HolePunch {
     private static final long SPACING_MILLIS = 15;
 
     private static final int TRIES_MAX = 150;
+    /**
+     * How long refused tries are repeated. Rationale: after a reset, Linux routers keep a closed entry that admits no SYN, until 10 s
+     * after the latest refusal. With tries for 5 s it would last from each rendezvous to the next, for ever.
+     */
+    private static final long TRYING_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
     /** Rationale: an end that accepts and closes again and again is refusing. */
     private static final int CONNECTIONS_MAX = 4;
 
@@ -35,6 +40,7 @@ final class HolePunch {
     private final InetSocketAddress remote;
     private final Direction direction;
     private Promise<NetSocketInternal> connection = Promise.promise();
+    private long begunNanos;
     private int tries;
     private int connections;
     private boolean isStopped;
@@ -54,6 +60,7 @@ final class HolePunch {
     <T> Future<T> run(Function<NetSocketInternal, Future<T>> use) {
         Promise<NetSocketInternal> wanted = Promise.promise();
         connection = wanted;
+        begunNanos = System.nanoTime();
         Future<T> result = wanted.future().compose(socket -> {
             connections++;
             Channel channel = socket.channelHandlerContext().channel();
@@ -69,10 +76,10 @@ final class HolePunch {
     }
 
     private void connect(Promise<NetSocketInternal> wanted) {
-        if (wanted.future().isComplete() || tries++ >= TRIES_MAX) {
+        long startedNanos = System.nanoTime();
+        if (wanted.future().isComplete() || tries++ >= TRIES_MAX || startedNanos - begunNanos > TRYING_NANOS_MAX) {
             return;
         }
-        long startedNanos = System.nanoTime();
         port.connect(remote, wanted.future()).onComplete(tried -> {
             long pauseMillis = SPACING_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
             if (tried.succeeded()) {

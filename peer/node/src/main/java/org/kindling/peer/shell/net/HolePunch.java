@@ -28,8 +28,8 @@ final class HolePunch {
 
     private static final int TRIES_MAX = 150;
     /**
-     * How long refused tries are repeated. Rationale: after a reset, Linux routers keep a closed entry that admits no SYN, until 10 s
-     * after the latest refusal. With tries for 5 s it would last from each rendezvous to the next, for ever.
+     * How long refused tries are repeated. Rationale: after a reset, Linux routers keep a closed entry that admits
+     * no SYN, until 10 s after the latest refusal. Tries for 5 s would keep it from each rendezvous to the next.
      */
     private static final long TRYING_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
     /** Rationale: an end that accepts and closes again and again is refusing. */

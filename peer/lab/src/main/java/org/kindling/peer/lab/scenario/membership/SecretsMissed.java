@@ -32,8 +32,8 @@ import org.kindling.protocol.message.Message;
 import org.kindling.protocol.traversal.Signal;
 
 /**
- * The seed chooses the {@link Layout}. All peers get new addresses, because a remembered one would hide a fault; and the
- * returning members find only a newcomer running, which their ledgers do not know.
+ * The seed chooses the {@link Layout}. All peers get new addresses, because a remembered one would hide a fault; and
+ * the returning members find only a newcomer running, which their ledgers do not know.
  */
 public final class SecretsMissed extends PrivateScenario {
     private static final String BITTORRENT_TRACKER = "udp://tracker.lab:6969";

@@ -60,11 +60,10 @@ public final class Terminal {
     /** Asks a question that only "yes" affirms; true without a terminal, where no user could answer. */
     public static boolean agrees(String question) {
         System.setProperty("jdk.console", "java.base");
-        Console console = System.console();
+        Terminal terminal = new Terminal(System.console(), /* hasStty= */ false);
         // A script that captures the output has no console, even if it was started on a terminal.
-        return console == null
-                || new Terminal(console, false)
-                        .line(question + " [yes/no] ")
+        return terminal.console == null
+                || terminal.line(question + " [yes/no] ")
                         .filter(answer -> answer.strip().matches("(?i)y|yes"))
                         .isPresent();
     }

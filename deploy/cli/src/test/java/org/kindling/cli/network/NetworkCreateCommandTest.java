@@ -2,6 +2,7 @@ package org.kindling.cli.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -210,5 +212,15 @@ final class NetworkCreateCommandTest {
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(new StringWriter()))
                 .execute("network", "create", "village", "--out", directory.toString());
+    }
+
+    @Test
+    void theValidatorKeyCountsAsUnusedWhereItWasWritten(@TempDir Path parent) throws IOException {
+        Path out = parent.resolve("club");
+
+        CommandOutput.by("network", "create", "club", "--out", out.toString());
+
+        assertThat(FirstStartMark.isValid(out.resolve("validator-1.wallet.peer"), System.currentTimeMillis()))
+                .isTrue();
     }
 }

@@ -14,18 +14,19 @@ import org.kindling.protocol.crypto.Hash;
  * Evidence that a new validator key has never signed: a {@link SignerFile} of no network, which the first start
  * replaces.
  *
- * <p>It names its directory as the file system does, and the time at which it was written. Rationale: a copy must not
+ * <p>It names itself as the file system does, and the time at which it was written. Rationale: a copy must not
  * count, because the original may have been started since. It expires, because a copy may have been started instead.
  */
 public final class FirstStartMark {
     private static final String NO_NETWORK = "0";
-    private static final long WRITE_MILLIS_MAX = 10_000;
+    private static final long WRITE_MILLIS_MAX = 60_000;
 
     private FirstStartMark() {}
 
     public static void write(Path file) throws IOException {
-        new SignerFile(NO_NETWORK, place(file), Long.toString(System.currentTimeMillis()), Optional.empty())
-                .write(file);
+        Files.createFile(file);
+        // In place, because a replacement would be another file.
+        Files.writeString(file, String.join(" ", NO_NETWORK, identity(file), System.currentTimeMillis() + "\n"));
     }
 
     /** False also where the first start could not remove the mark. */
@@ -34,7 +35,7 @@ public final class FirstStartMark {
                 .filter(record -> record.network().equals(NO_NETWORK)
                         && record.directory().matches("[0-9]{1,18}"));
         if (mark.isEmpty()
-                || !mark.get().node().equals(place(file))
+                || !mark.get().node().equals(identity(file))
                 || !Files.isWritable(file.toAbsolutePath().getParent())) {
             return false;
         }
@@ -43,10 +44,11 @@ public final class FirstStartMark {
                 && nowMillis - writtenMillis <= SigningHistory.FOUNDING_MILLIS;
     }
 
-    private static String place(Path file) throws IOException {
-        Path directory = file.toAbsolutePath().resolveSibling(".").toRealPath();
-        Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
-        return Hash.sha256(String.valueOf(key == null ? directory : key).getBytes(StandardCharsets.UTF_8))
+    /** Survives a move within a file system. */
+    private static String identity(Path file) throws IOException {
+        Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        return Hash.sha256(String.valueOf(key == null ? FileAccess.arrival(file) : key)
+                        .getBytes(StandardCharsets.UTF_8))
                 .hex();
     }
 }

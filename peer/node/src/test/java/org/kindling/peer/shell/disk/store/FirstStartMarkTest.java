@@ -47,12 +47,7 @@ final class FirstStartMarkTest {
     void aCopyThatIsPutBackLaterDoesNotCount() throws IOException {
         SignerFile written = SignerFile.read(mark).orElseThrow();
 
-        new SignerFile(
-                        written.network(),
-                        written.node(),
-                        Long.toString(Long.parseLong(written.directory()) - 3_600_000),
-                        Optional.empty())
-                .write(mark);
+        Files.writeString(mark, "0 " + written.node() + " " + (Long.parseLong(written.directory()) - 3_600_000));
 
         assertThat(isValid(mark)).isFalse();
     }

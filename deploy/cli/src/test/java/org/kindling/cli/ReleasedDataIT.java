@@ -28,6 +28,9 @@ import org.kindling.tracker.Patience;
  *   <li>9e8d7a8: a miner with frozen blocks and a snapshot; the validator of a private network with an encrypted
  *       node key, and its export; an encrypted wallet.
  *   <li>e06d6fb-future: a validator that ran with a clock a year ahead, while a key recovery of 14 days was open.
+ *   <li>e06d6fb: a club from {@code init} with a renamed member, a shared account, two new secrets, stored options and
+ *       a proof file. Its clock stood in 2024, so its last block is always long ago. The path of the validator's wallet
+ *       in {@code options.properties} and {@code signing.key.pub} was made relative.
  * </ul>
  *
  * <p>The expected values are what that release itself reports for them.
@@ -36,6 +39,8 @@ final class ReleasedDataIT {
     private static final String ALICE = "kd1zn8063r65r7ahctzc4ej0pchfusza8z4kxj5tf";
     private static final String FOUNDER = "kd1danp0nfu49dkhj03w2f7j5eh982429qztx09yg";
     private static final String ZOE = "kd1tdhdq6y6l0awy9a72lh77ulprfr2r0kpw0uhdd";
+    private static final String TREASURY = "kd1ytjsccche6kumm7ddcef46tysu5nd99vjykkhh";
+    private static final String RENAMED = "kd1t6453r6f406uzmkhgf4efje0cr7tntqnmdd3wg";
     private static final String REFERENCE = "Beitrag für März";
     private static final int FINAL_HEIGHT = 59;
 
@@ -210,6 +215,62 @@ final class ReleasedDataIT {
                     .end();
             assertThat(paid.exitCode()).as(paid.err()).isZero();
         }
+    }
+
+    @Test
+    void aClubContinuesWithItsNamesSharedAccountSecretAndOptions() throws Exception {
+        unpack("e06d6fb");
+        try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+            peer.ready();
+            ApiClient api = Kindling.api(directory.resolve("me"));
+
+            assertThat(api.read("/v1/blocks/27").path("id").asText())
+                    .isEqualTo("07e5a831ea4f1963ca2bff451b2e863f1e07aedf8461e4b5cfede880bce877c5");
+            assertThat(api.read("/v1/members").path("members").findValuesAsText("name"))
+                    .containsExactly("founder", "Zoë");
+            assertThat(api.read("/v1/capsule").at("/renewedSecret/hex").asText())
+                    .isEqualTo("dc631733e94240a6f22b2b5773168fa6069de5e585ee18870b2604e7c7106674");
+            assertThat(api.read("/v1/accounts/" + TREASURY).at("/keys/needed").asInt())
+                    .isEqualTo(2);
+            assertThat(api.read("/v1/accounts/" + RENAMED + "/history").findValuesAsText("reference"))
+                    .containsExactly(REFERENCE);
+            assertNothingWasRepaired(api);
+
+            // Only the stored options name the validator, without which nothing becomes final.
+            CommandOutput begun = CommandOutput.by(
+                    "wallet", "send", file("ben.wallet"), "--account", TREASURY, "--to", "Zoë=5", "--data", file("me"));
+            assertThat(begun.exitCode()).as(begun.err()).isZero();
+            CommandOutput paid = CommandOutput.by(
+                    "wallet",
+                    "cosign",
+                    file("club/founder.wallet"),
+                    begun.out().strip(),
+                    "--data",
+                    file("me"),
+                    "--wait",
+                    "final");
+
+            assertThat(paid.exitCode()).as(paid.err()).isZero();
+            assertThat(api.read("/v1/accounts/" + TREASURY).path("balance").asInt())
+                    .isEqualTo(9_500);
+            assertThat(api.read("/v1/accounts/" + RENAMED).path("balance").asInt())
+                    .isEqualTo(1_750);
+        }
+    }
+
+    @Test
+    void aProofFileIsVerified() throws Exception {
+        unpack("e06d6fb");
+
+        CommandOutput verified = CommandOutput.by(
+                "verify",
+                file("payment.proof"),
+                "--fingerprint",
+                "d54a52a77214c81d187d157c53a13465a03bba71a2fdeab2935675550e28a460",
+                "--json");
+
+        assertThat(verified.exitCode()).as(verified.err()).isZero();
+        assertThat(verified.out()).contains(RENAMED, REFERENCE, "2024-12-29T05:47:02Z");
     }
 
     private String file(String name) {

@@ -287,7 +287,19 @@ public final class Finality {
             reportConflict(next, out);
             return;
         }
+        boolean isLater = next.slot().isAfter(lastFinal.slot());
         lastFinal = lastFinal.orLater(next);
+        // After a leak or an exclusion, another branch may have justified a later checkpoint.
+        if (isLater && isLaterOnOtherBranch(justified)) {
+            justified = lastFinal;
+        }
+        if (isLater && isLaterOnOtherBranch(certified)) {
+            certified = lastFinal;
+        }
+    }
+
+    private boolean isLaterOnOtherBranch(Checkpoint checkpoint) {
+        return !lastFinal.slot().isAfter(checkpoint.slot()) && isContradictedBy(checkpoint);
     }
 
     /**

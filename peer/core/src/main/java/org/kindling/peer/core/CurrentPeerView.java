@@ -347,7 +347,9 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public long unconfirmedTimeMillis() {
-        return components.witness.isMissing()
+        boolean isDisputeOpen =
+                ownVotes.isClockDisputed() && components.sessions.settled().isEmpty();
+        return (components.witness.isMissing() || isDisputeOpen)
                         && components
                                 .chain
                                 .votesInBlocks()

@@ -17,6 +17,7 @@ import org.kindling.peer.core.validation.CheckReceipt.ReceiptChecked;
 import org.kindling.peer.core.validation.CheckRecords.RecordsChecked;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
+import org.kindling.peer.core.voting.TimeWitness;
 import org.kindling.protocol.Fault;
 
 /** Passes one event to the handlers of its kind. */
@@ -104,6 +105,12 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
         @Override
         public NoResult confirmTime(Instruction.ConfirmTime instruction) {
             components.witness.confirm(instruction, nowMillis);
+            if (components.sessions.settled().isEmpty()
+                    && handlers.ownVotes.isClockDisputed()
+                    && TimeWitness.agrees(instruction.timeMillis().orElse(0) - nowMillis)) {
+                // The peers that disputed the clock are gone.
+                handlers.ownVotes.clockJumped(nowMillis);
+            }
             return NoResult.DONE;
         }
 

@@ -104,7 +104,8 @@ public final class TimeWitness {
                 : !(body.payload() instanceof Payload.Join || body.payload() instanceof PayloadV2.Ready);
     }
 
-    private static boolean agrees(long offsetMillis) {
+    /** Whether two times that differ by this much confirm each other. */
+    public static boolean agrees(long offsetMillis) {
         return Math.abs(offsetMillis) <= Instruction.ConfirmTime.TOLERANCE_MILLIS;
     }
 

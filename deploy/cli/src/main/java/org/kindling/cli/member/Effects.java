@@ -42,7 +42,7 @@ record Effects(Roster roster, Prediction prediction) {
         }
         if (prediction.isAwaited()) {
             lines.add(
-                    "its peer is not linked to this one, or lacks blocks; it counts as a validator from the moment at which that peer runs and has all blocks");
+                    "its peer is not linked to this one, lacks blocks or cannot vote; it counts as a validator from the moment at which that peer runs, has all blocks and can vote");
         }
         if (prediction.member().noticeDue().isPresent() && isAdmin(prediction.role())) {
             lines.add("this ends the notice that it has had");

@@ -315,7 +315,7 @@ public record StuckNetwork(
 
     /** Whether one of these was seen within a day. */
     public boolean mayOnlySleep(List<PublicKey> absent) {
-        return absent.stream().anyMatch(key -> requireValidator(key).voter().sign() != Voter.Sign.ABSENT);
+        return absent.stream().anyMatch(key -> requireValidator(key).voter().sign() == Voter.Sign.SEEN_LATELY);
     }
 
     private Validator requireValidator(PublicKey key) {

@@ -172,7 +172,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
                 refusal.isPresent()
                         ? refusal
                         : handlers.links
-                                .taken(link, event.message())
+                                .taken(link, event.message(), nowMillis)
                                 .flatMap(message ->
                                         message.fold(new MessageDispatcher(components, handlers, link, nowMillis))));
     }

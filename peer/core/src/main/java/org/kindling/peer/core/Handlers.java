@@ -44,6 +44,7 @@ import org.kindling.peer.core.transaction.OwnTransactionTracker;
 import org.kindling.peer.core.transaction.SubmissionHandler;
 import org.kindling.peer.core.transaction.TransactionHandler;
 import org.kindling.peer.core.voting.CertificateHandler;
+import org.kindling.peer.core.voting.ConflictEvidence;
 import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.peer.core.voting.SigningHistory;
@@ -111,7 +112,14 @@ final class Handlers {
                 new MemberLedger(spec, chain, finality, peer.rest, sync, peer.clock, peer.storage, ownVotes);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         walletUrls = new WalletUrls(out);
-        Admission admission = new Admission(setup, ledger, carriers, chain, sessions, out);
+        Admission admission = new Admission(
+                setup,
+                ledger,
+                carriers,
+                new ConflictEvidence(spec, chain, finality, sessions, out),
+                chain,
+                sessions,
+                out);
         members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);
         voters = new Voters(spec, chain, finality, presence, peer.stall);

@@ -110,6 +110,13 @@ public final class NetworkConflictCommand implements Runnable {
                 try {
                     peer.submit(open);
                     resent.add(open.id());
+                    long next = peer.account(open.sender().text(ledgers.spec().addressPrefix()))
+                            .nextNonce();
+                    if (next < open.body().nonce()) {
+                        printer.message("warning: a transfer of " + words.label(open.sender())
+                                + " waits behind a transaction that only the other side has; its payer releases it with: kindling wallet cancel WALLET --nonce "
+                                + next + " --data " + ShellWord.of(data));
+                    }
                 } catch (ProblemException e) {
                     refused.add(new Refusal(
                             open.id(),

@@ -104,9 +104,9 @@ public final class LinkLifecycle {
     }
 
     /** The message as far as this link may send it. */
-    public Optional<Message> taken(LinkId link, Message message) {
+    public Optional<Message> taken(LinkId link, Message message, long nowMillis) {
         members.received(link, message);
-        return admission.taken(link, message);
+        return admission.taken(link, message, nowMillis);
     }
 
     /** Follows the members of the present ledger, before its newest block is relayed. */

@@ -68,6 +68,8 @@ public final class LinkProtocols {
             gossip.settled(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
             finality.sendState(link, nowMillis, out);
             rules.settled(link);
+        } else if (finality.view().hasConflict()) {
+            finality.sendCertificate(link, out);
         }
         sync.settled(link, session.tip(), nowMillis, out);
     }

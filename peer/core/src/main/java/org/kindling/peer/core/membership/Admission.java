@@ -18,6 +18,7 @@ import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.ExpiredLink;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
+import org.kindling.peer.core.voting.ConflictEvidence;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -42,7 +43,7 @@ import org.kindling.protocol.message.SnapshotStep;
  * blocks, and gives it nothing. The link ends as soon as it has served: if the blocks prove the remote end, the next
  * dial succeeds.
  *
- * <p>A former member is told why it is refused. A stranger gets no answer.
+ * <p>A former member is told why it is refused, and gets any {@link ConflictEvidence}. A stranger gets no answer.
  */
 public final class Admission {
     /** An unproven link that delivers no block for so long is closed. */
@@ -73,6 +74,7 @@ public final class Admission {
     private final PeerSetup setup;
     private final MemberLedger ledger;
     private final CarrierHandler carriers;
+    private final ConflictEvidence evidence;
     private final Chain chain;
     private final Sessions sessions;
     private final Outbox out;
@@ -101,10 +103,17 @@ public final class Admission {
     }
 
     public Admission(
-            PeerSetup setup, MemberLedger ledger, CarrierHandler carriers, Chain chain, Sessions sessions, Outbox out) {
+            PeerSetup setup,
+            MemberLedger ledger,
+            CarrierHandler carriers,
+            ConflictEvidence evidence,
+            Chain chain,
+            Sessions sessions,
+            Outbox out) {
         this.setup = setup;
         this.ledger = ledger;
         this.carriers = carriers;
+        this.evidence = evidence;
         this.chain = chain;
         this.sessions = sessions;
         this.out = out;
@@ -134,11 +143,15 @@ public final class Admission {
     private boolean maySend(LinkId link, Message message) {
         return isProven(link)
                 || message instanceof Message.Knock
+                || evidence.isOwedTo(link) && evidence.covers(message)
                 || isAnswered(link) && SENT_TO_UNPROVEN.contains(MessageKind.of(message));
     }
 
     /** The message as far as it is handled. Of a new block, an unproven link contributes the header. */
-    public Optional<Message> taken(LinkId link, Message message) {
+    public Optional<Message> taken(LinkId link, Message message, long nowMillis) {
+        if (unproven.contains(link) && evidence.isOwedTo(link)) {
+            evidence.answer(link, message, nowMillis);
+        }
         if (message instanceof Message.Snapshot snapshot
                 && (snapshot.step() instanceof SnapshotStep.Offer || snapshot.step() instanceof SnapshotStep.Chunk)) {
             return Optional.of(message);

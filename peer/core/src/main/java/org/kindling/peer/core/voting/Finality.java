@@ -336,6 +336,11 @@ public final class Finality {
         return isFirst;
     }
 
+    /** The checkpoint that is final elsewhere, and contradicts the local one. */
+    Optional<Checkpoint> conflict() {
+        return Optional.ofNullable(conflict);
+    }
+
     /** Whether there is a conflict, and it is known where the two chains have parted. */
     boolean isConflictLocated() {
         return isConflictLocated;

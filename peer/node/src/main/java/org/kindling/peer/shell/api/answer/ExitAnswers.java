@@ -28,7 +28,9 @@ public final class ExitAnswers {
                         .map(view::exit)
                         .filter(exit -> exit.stage() == PeerView.Exit.Stage.DONE)
                         .isEmpty();
-        boolean isMisleading = own.stage() == PeerView.Exit.Stage.DONE && isOtherKeyNeeded;
+        boolean isMisleading = own.stage() == PeerView.Exit.Stage.DONE
+                && (isOtherKeyNeeded
+                        || view.memberKey(view.ownValidator().key()).isAwaited());
         return view.hasBeenValidator() && !isMisleading ? of(view, own) : Optional.empty();
     }
 

@@ -19,7 +19,7 @@ final class OwnValidatorAnswers {
         SIGNED_AHEAD(
                 "it has already voted for that time because its clock was wrong",
                 "wait, or stake on another key",
-                "wait, or have an administrator appoint another peer: kindling member promote KEY --role validator"),
+                "wait, or take the steps that 'kindling status' lists"),
         GUILTY_VALIDATOR(
                 "its key was proven to have signed two contradicting votes",
                 "half of its stake is lost; withdraw the rest with kindling wallet unstake, then stake on a new key",
@@ -91,10 +91,12 @@ final class OwnValidatorAnswers {
         }
     }
 
-    /** Empty if its key has no stake and was not proven guilty, or if the network has removed it. */
+    /** Empty if its key is no validator and none that cannot begin, or if the network has removed it. */
     static Optional<OwnValidatorStatus> of(PeerView view) {
         PeerView.OwnValidator own = view.ownValidator();
-        if (own.stake().isZero() && !own.isGuilty() || ExitAnswers.isShutOut(view)) {
+        boolean isHinderedCandidate =
+                view.memberKey(own.key()).isAwaited() && Obstacle.of(own).isPresent();
+        if (own.stake().isZero() && !own.isGuilty() && !isHinderedCandidate || ExitAnswers.isShutOut(view)) {
             return Optional.empty();
         }
         Optional<Obstacle> obstacle =

@@ -40,13 +40,12 @@ final class RemedyAnswers {
                         : "only if no other machine uses this validator key, and none has later blocks, not even one that is"
                                 + " switched off: restart with 'kindling peer --take-over' and the usual options";
             case REPLACE_VALIDATOR ->
-                "this key cannot vote for a long time, so "
-                        + (view.finality().isStalled()
-                                ? "leave this peer linked, and exclude the key at the peer of another validator ("
-                                        + exclusion(view, remedy) + " --force)"
-                                : view.spec().membership().isOn()
-                                        ? "end its appointment (kindling member promote KEY --role member --admin-key FILE)"
-                                        : "move its stake to another key (kindling wallet unstake FILE all)");
+                "this key cannot vote for a long time. If blocks become final at the other validators, "
+                        + (view.spec().membership().isOn()
+                                ? "end its appointment there (kindling member promote KEY --role member --admin-key FILE)"
+                                : "unstake it there (kindling wallet unstake FILE all)")
+                        + "; if they are stalled, leave this peer linked and exclude the key there ("
+                        + exclusion(view, remedy) + " --force)";
             case EXCLUDE ->
                 "last resort (" + exclusion(view, remedy) + "): this splits the network if they only sleep or"
                         + " are cut off, so ask their owners, and exclude only validators that are lost for good";

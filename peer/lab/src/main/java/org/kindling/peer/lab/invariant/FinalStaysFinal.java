@@ -19,10 +19,11 @@ import org.kindling.protocol.ledger.Height;
  * chain of the peer that reports it.
  *
  * <p>Not checked once a third of the voting weight breaks the rules, or once a partition lasts until the weight of the
- * absent validators has leaked.
+ * absent validators has leaked, or once its sides have excluded each other.
  */
 final class FinalStaysFinal implements Invariant {
-    private static final List<String> EXEMPTING_FAULTS = List.of("third-votes-twice", "weight-leaks-apart");
+    private static final List<String> EXEMPTING_FAULTS =
+            List.of("third-votes-twice", "weight-leaks-apart", "sides-exclude-each-other");
 
     private final FaultCounts faultCounts;
     /** The final blocks of all peers, by height. */

@@ -48,6 +48,19 @@ final class AdministrationStory {
         ScenarioAssert.passes(new RandomAdministration(), seed, FOUNDERS_MAX);
     }
 
+    @Test
+    void sidesThatExcludeEachOtherBothReportTheConflict() {
+        Map<String, Double> outcomes = outcomes(
+                Access.PRIVATE,
+                2,
+                step(Kind.SPLIT, 1),
+                step(Kind.WRITE, 2),
+                step(Kind.RECOVER, 0),
+                new ClubStep(Kind.RECOVER, 0, 1, false));
+
+        assertThat(outcomes).containsEntry("recoveries", 2.0).containsKey("conflicts");
+    }
+
     private static ClubStep step(Kind kind, int target) {
         return new ClubStep(kind, target, 0, false);
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
@@ -46,6 +47,7 @@ final class ClubCommands {
     private final Treasury treasury;
     private final List<Invitation> invitations = new ArrayList<>();
     private final Map<String, Long> outcomes = new TreeMap<>();
+    private final Set<PublicKey> excluded = new TreeSet<>();
     private Optional<Decision> previous = Optional.empty();
 
     /** @param role empty for a removal */
@@ -255,7 +257,10 @@ final class ClubCommands {
             note(rules + " is approved");
         }
 
-        /** The excluded ones may return here, so they must be too few to make another branch final. */
+        /**
+         * The excluded ones are too few to make another branch final, unless an earlier statement has excluded others
+         * there.
+         */
         private void recover() {
             List<PeerView.Validator> all = view.turnout(Recovery.ABSENT_MAX).heaviest();
             List<PublicKey> silent = all.stream()
@@ -264,6 +269,14 @@ final class ClubCommands {
                     .sorted()
                     .toList();
             if (view.finality().isStalled() && !silent.isEmpty() && silent.size() < Forecast.needed(all.size())) {
+                long elsewhere = all.stream()
+                        .map(PeerView.Validator::key)
+                        .filter(key -> silent.contains(key) || !excluded.contains(key))
+                        .count();
+                if (silent.size() >= Forecast.needed((int) elsewhere)) {
+                    club.simulation().faultCounts().count(ClubPromises.MUTUAL_EXCLUSION);
+                }
+                excluded.addAll(silent);
                 Recovery.Content content =
                         new Recovery.Content(view.network(), club.spec().rulesId(), view.finalInBlocks(), silent);
                 List<KeyPair> approvers = approvers(/* isCritical= */ true);

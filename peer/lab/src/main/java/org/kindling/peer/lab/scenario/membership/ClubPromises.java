@@ -2,6 +2,7 @@ package org.kindling.peer.lab.scenario.membership;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Presence;
@@ -22,6 +24,8 @@ import org.kindling.peer.lab.scenario.measure.Contradictions;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -31,6 +35,9 @@ final class ClubPromises {
     private static final Duration SETTLED_MAX = Duration.ofMinutes(5);
 
     private static final int FRESH_SLOTS = 4;
+
+    /** The fault after which contradicting blocks may be final. */
+    static final String MUTUAL_EXCLUSION = "sides-exclude-each-other";
 
     private final Club club;
     private final Simulation simulation;
@@ -68,7 +75,42 @@ final class ClubPromises {
         });
     }
 
+    /** Whether two running machines have contradicting final blocks; then only the report of that is promised. */
+    boolean hasConflict() {
+        return simulation.faultCounts().of(MUTUAL_EXCLUSION) > 0
+                && simulation.living().stream()
+                        .anyMatch(machine -> opponentsOf(machine).findAny().isPresent());
+    }
+
+    /** Waits until each machine reports its conflict, unless it may link to none on the other side. */
+    void expectConflictReported() {
+        await(() -> firstOf(machine -> opponentsOf(machine)
+                .filter(other -> club.mayLink(Club.view(machine), other) && club.mayLink(Club.view(other), machine))
+                .filter(other -> !Club.view(machine).finality().hasConflict())
+                .map(other -> "does not report its conflict with " + other)
+                .findFirst()));
+    }
+
+    private Stream<LabPeer> opponentsOf(LabPeer machine) {
+        PeerView ours = Club.view(machine);
+        return simulation.living().stream().filter(other -> {
+            PeerView theirs = Club.view(other);
+            Height common = Collections.min(
+                    List.of(ours.finality().lastHeight(), theirs.finality().lastHeight()));
+            return Stream.of(ours, theirs)
+                            .flatMap(view -> view.headerAt(common).stream())
+                            .map(BlockHeader::id)
+                            .distinct()
+                            .count()
+                    > 1;
+        });
+    }
+
     private void expect(Supplier<Optional<String>> fault) {
+        await(() -> hasConflict() ? Optional.empty() : fault.get());
+    }
+
+    private void await(Supplier<Optional<String>> fault) {
         simulation.runUntil(() -> fault.get().isEmpty(), Slots.of(1), SETTLED_MAX);
         fault.get().ifPresent(broken -> club.run().expect(false, broken));
     }

@@ -134,6 +134,9 @@ public final class RandomAdministration extends Scenario {
             if (run.hasFailed()) {
                 return;
             }
+            if (promises.hasConflict()) {
+                break;
+            }
             boolean isFault = step.kind().isFault();
             if (isFault) {
                 faults.inject(step);
@@ -161,6 +164,10 @@ public final class RandomAdministration extends Scenario {
         if (!run.hasFailed()) {
             faults.end();
             promises.expectAll();
+        }
+        if (promises.hasConflict()) {
+            promises.expectConflictReported();
+            run.measure("conflicts", 1L);
         }
         if (!run.hasFailed()) {
             club.places().stream()

@@ -2,12 +2,14 @@ package org.kindling.protocol.crypto;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Bytes;
 
 /**
@@ -32,6 +34,9 @@ public final class SignatureRule {
     private final RecentKeys keys;
     private final LongAdder checks = new LongAdder();
 
+    /** Whether the equation holds, by key, signature and message; null unless {@link #rememberVerdicts} was called. */
+    private volatile @Nullable Map<Bytes, Boolean> verdicts;
+
     SignatureRule(SignatureProvider provider, int keysMax) {
         this.provider = provider;
         this.keys = new RecentKeys(keysMax);
@@ -55,6 +60,14 @@ public final class SignatureRule {
     /** Whether any signature by this key can be valid. */
     public static boolean isUsable(PublicKey key) {
         return KeyShape.judge(key.toArray()).isAccepted();
+    }
+
+    /**
+     * Remembers so many of the latest verdicts from now on, which changes none of them. For simulations, in which all
+     * peers check the same signatures.
+     */
+    public void rememberVerdicts(int most) {
+        verdicts = Collections.synchronizedMap(new BoundedMap<>(most));
     }
 
     /** The name of the provider that computes the equation. */
@@ -99,7 +112,22 @@ public final class SignatureRule {
             keys.remember(key, equation);
         }
         checks.increment();
-        return equation.holds(message, signature) ? Verdict.ACCEPTED : Verdict.EQUATION_FAILS;
+        return holds(equation, key, message, signature) ? Verdict.ACCEPTED : Verdict.EQUATION_FAILS;
+    }
+
+    private boolean holds(KeyEquation equation, PublicKey key, byte[] message, byte[] signature) {
+        Map<Bytes, Boolean> known = verdicts;
+        if (known == null) {
+            return equation.holds(message, signature);
+        }
+        // Key and signature have fixed lengths, so no other input gives the same bytes.
+        Bytes input = Bytes.of(signature).concat(key.bytes()).concat(Bytes.of(message));
+        Boolean holds = known.get(input);
+        if (holds == null) {
+            holds = equation.holds(message, signature);
+            known.put(input, holds);
+        }
+        return holds;
     }
 
     /** Initialised on first use, because loading a native library takes time. */

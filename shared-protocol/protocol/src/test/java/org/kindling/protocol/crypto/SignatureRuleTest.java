@@ -39,7 +39,7 @@ class SignatureRuleTest {
 
     @ParameterizedTest
     @MethodSource("providers")
-    void verdictsDoNotDependOnTheKeyCache(SignatureProvider provider) {
+    void verdictsDoNotDependOnTheCaches(SignatureProvider provider) {
         SignatureRule withSmallCache = new SignatureRule(provider, 1);
         SignatureRule withLargeCache = SignatureRule.using(provider);
         List<SignatureCase> cases = SignatureCases.all();
@@ -50,6 +50,10 @@ class SignatureRuleTest {
 
         assertThat(second).isEqualTo(first);
         assertThat(uncached).isEqualTo(first);
+
+        withLargeCache.rememberVerdicts(cases.size());
+        assertThat(judged(withLargeCache, cases)).isEqualTo(first);
+        assertThat(judged(withLargeCache, cases)).as("remembered").isEqualTo(first);
     }
 
     @ParameterizedTest

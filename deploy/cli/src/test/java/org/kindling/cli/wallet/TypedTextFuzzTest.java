@@ -10,6 +10,7 @@ import org.kindling.cli.support.MailedText;
 import org.kindling.cli.support.Redaction;
 import org.kindling.cli.wallet.file.RecoveryWords;
 import org.kindling.cli.wallet.send.SignedFile;
+import org.kindling.peer.lab.search.ClubEvent;
 import org.kindling.protocol.MalformedException;
 
 /** Any pasted text is read or refused, and never crashes its reader. */
@@ -21,6 +22,16 @@ class TypedTextFuzzTest {
         assertThat(new MailedText(text).values("kindling:", Optional::of))
                 .allMatch(value -> value.matches("kindling:[\\w-]*"));
         assertThat(Redaction.of(text)).doesNotContain("\u001b");
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void clubEvent(byte[] bytes) {
+        try {
+            ClubEvent event = ClubEvent.parse(new String(bytes, UTF_8));
+            assertThat(ClubEvent.parse(event.toString())).isEqualTo(event);
+        } catch (IllegalArgumentException refused) {
+            assertThat(refused).hasMessageContaining("is no event");
+        }
     }
 
     @FuzzTest(maxDuration = "60s")

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.VotingFact;
+import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener;
 import org.kindling.protocol.crypto.Hash;
@@ -121,6 +122,14 @@ final class FinalBlocks implements StepListener {
     }
 
     private void judge(LabPeer machine, VotingFact.Finalised finalised) {
+        if (!view(machine).isOnBestChain(finalised.block())) {
+            throw new InvariantViolation(
+                    "INV-011 final stays final",
+                    "its final block is not on its best chain",
+                    machine,
+                    club.simulation(),
+                    null);
+        }
         List<LabPeer> agreeing = club.machines().stream()
                 .filter(other -> !contradict(machine, other))
                 .toList();

@@ -126,6 +126,10 @@ final class HistoryRun {
                 club.simulation().faultCounts().all());
     }
 
+    SmallClub club() {
+        return club;
+    }
+
     List<VerifierCase> verifierCases() {
         return verifiers.cases();
     }
@@ -205,7 +209,7 @@ final class HistoryRun {
 
     private void sleepOrWake(LabPeer machine) {
         if (SmallClub.runs(machine)) {
-            club.sleep(machine);
+            club.suspend(machine);
         } else {
             club.start(machine);
         }
@@ -311,7 +315,8 @@ final class HistoryRun {
             return;
         }
         LabPeer last = club.from(-1).get(0);
-        if (!commands.pay(last)) {
+        // The first attempt may meet the sign of life of a new validator, which has the same nonce.
+        if (!commands.pay(last) && !(converges() && commands.pay(last))) {
             club.fail(ClubProperty.CONVERGENCE, last + " refuses a payment; " + statuses());
         } else if (converges() && !finals.hasDiverged()) {
             verifiers.finish(last);

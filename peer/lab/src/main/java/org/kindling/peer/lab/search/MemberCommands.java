@@ -74,8 +74,13 @@ final class MemberCommands {
 
     /** @return whether the peer has accepted it */
     boolean pay(LabPeer at) {
+        // If all disks were lost, only the founder has units.
+        boolean hasUnits =
+                !view(at).account(Founding.addressOf(at.plan().key())).balance().isZero();
         return submissions.submit(
-                at, at.plan().key(), Payload.Transfer.to(Founding.addressOf(ANNA), Amount.of(1 + at.index())));
+                at,
+                hasUnits ? at.plan().key() : FOUNDER,
+                Payload.Transfer.to(Founding.addressOf(ANNA), Amount.of(1 + at.index())));
     }
 
     /**

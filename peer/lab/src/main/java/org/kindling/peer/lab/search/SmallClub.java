@@ -181,7 +181,7 @@ final class SmallClub {
     }
 
     /** A sleeping machine answers no packet, and its links are not closed. */
-    void sleep(LabPeer machine) {
+    void suspend(LabPeer machine) {
         machine.suspend();
         asleepSince.put(machine, simulation.now());
         route();

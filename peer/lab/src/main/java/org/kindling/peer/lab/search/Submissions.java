@@ -103,8 +103,10 @@ final class Submissions implements StepListener {
                     case TRANSACTION_EXPIRED -> isExpired;
                     default -> !(body.payload() instanceof Payload.Transfer);
                 })
-                .orElseGet(() -> body.nonce() > next
-                        && view.waiting(one.transaction().id()).isPresent());
+                .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()
+                        && (body.nonce() > next
+                                || !(body.payload() instanceof Payload.Transfer)
+                                        && view.delay(one.transaction()).isVoid()));
     }
 
     private static String describe(Transaction transaction) {

@@ -14,7 +14,9 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
@@ -67,7 +69,7 @@ final class Verifiers {
         }
     }
 
-    /** Opens every wallet at this peer, and offers forgeries to the daily one. */
+    /** Opens every wallet at this peer, and offers forgeries to a new one. */
     void finish(LabPeer machine) {
         Optional<LedgerProof> proof = proofOf(machine);
         if (proof.isEmpty()) {
@@ -76,10 +78,12 @@ final class Verifiers {
         }
         List<ValidatorStep> steps = stepsOf(view(machine));
         wallets.forEach(wallet -> wallet.expectAccepted(proof.get(), steps));
-        Wallet daily = wallets.get(0);
-        new ForgedProofs(club, daily.served(proof.get(), steps)).all().forEach((how, forged) -> {
+        Wallet target = new Wallet("a new wallet", proof.get().finality());
+        wallets.add(target);
+        target.expectAccepted(proof.get(), steps);
+        new ForgedProofs(club, target.served(proof.get(), steps)).all().forEach((how, forged) -> {
             club.count("forged-proof");
-            if (daily.refusal(forged).isEmpty()) {
+            if (target.refusal(forged).isEmpty()) {
                 club.fail(ClubProperty.FORGED_PROOFS, "a wallet accepts " + how);
             }
         });
@@ -110,15 +114,21 @@ final class Verifiers {
 
     /** Whether so much weight has leaked that no client can tell the remaining signers from liars. */
     private boolean hasLeakedAway(List<ValidatorStep> steps, LedgerProof proof) {
-        return club.founding().stall() == Voting.Stall.LEAK
-                && Stream.concat(steps.stream(), proof.finality().stream())
-                        .anyMatch(step -> step instanceof ValidatorStep.Certified certified
-                                && 3 * certified.certificate().signers().size()
-                                        <= certified
-                                                .certificate()
-                                                .electorate()
-                                                .keys()
-                                                .size());
+        List<Certificate> all = Stream.concat(steps.stream(), proof.finality().stream())
+                .flatMap(step -> step instanceof ValidatorStep.Certified certified
+                        ? Stream.of(certified.certificate())
+                        : Stream.empty())
+                .toList();
+        Validators before = club.spec().voting().validators();
+        for (Certificate next : all) {
+            // Those that an exclusion has removed do not count.
+            if (3 * before.weightOf(next.signers())
+                    <= before.weightOf(next.electorate().keys())) {
+                return club.founding().stall() == Voting.Stall.LEAK;
+            }
+            before = next.electorate().now();
+        }
+        return false;
     }
 
     private final class Wallet {

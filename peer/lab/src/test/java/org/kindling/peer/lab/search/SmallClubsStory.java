@@ -2,6 +2,7 @@ package org.kindling.peer.lab.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -9,6 +10,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.engine.StepListener;
 import org.kindling.protocol.ledger.Voting;
 
 /** Samples of the search of small clubs, and the sequences that have found a fault. */
@@ -38,6 +44,11 @@ final class SmallClubsStory {
             two wrong clocks leave a fork as the way out  | 1 | WAIT      | ahead ahead:1        | remedy-fork
             the founder hands over and switches off       | 2 | WAIT      | remove               | validator-retired
             a lost validator is excluded                  | 2 | WAIT      | lose                 | remedy-exclude
+            a long stall ends when the validator returns  | 2 | WAIT      | off linger           | genuine-proof
+            a long stall ends by an exclusion             | 2 | WAIT      | lose pay linger      | remedy-exclude
+            a resting club wakes for an empty disk        | 4 | WAIT      | restore:2 advice     | disk-lost
+            a member is told of its wrong clock           | 1 | WAIT      | off ahead:1          | remedy-correct-clock
+            an empty disk does not trust its clock        | 1 | WAIT      | lose ahead restore   | remedy-take-over
             a spent invitation forges no proof            | 2 | OPERATOR  | pay                  | forged-proof
             a fork keeps new names                        | 1 | WAIT      | rename fork          | fork-compared
             copied keys start no second history           | 1 | WAIT      | off restore          | remedy-take-over
@@ -53,6 +64,45 @@ final class SmallClubsStory {
 
         assertThat(report.broken()).as("%s: %s", promise, history.replay()).isEmpty();
         assertThat(report.counts()).as(history.replay()).containsKey(occurred);
+    }
+
+    /** A head that could not grow; a justified branch beside the final one; a dispute with a clock that is gone. */
+    @ParameterizedTest
+    @ValueSource(longs = {43, 238, 241})
+    void seedsThatFoundAFault(long seed) {
+        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed)));
+    }
+
+    @Test
+    void aLongStallEndsBetweenValidatorsThatHaveNoDirectLink() {
+        HistoryRun run = new HistoryRun(history(2, Voting.Stall.WAIT, 1, "sleep:1 pay linger"));
+        Simulation simulation = run.club().simulation();
+        LabPeer first = simulation.peers().get(0);
+        LabPeer second = simulation.peers().get(1);
+        simulation.addListener(new StepListener() {
+            @Override
+            public void started(LabPeer peer) {
+                Instruction ban = new Instruction.Ban(second.node().hex(), "no direct link", 3_600_000);
+                simulation.after(Duration.ZERO, () -> simulation.instruct(first, ban));
+            }
+        });
+
+        HistoryReport report = run.execute();
+
+        assertThat(report.broken()).isEmpty();
+        assertThat(SmallClub.isLinked(first, second)).isFalse();
+    }
+
+    /** Each payment takes at least three blocks, and after the restart no peer has the old states in memory. */
+    @Test
+    @Tag("processes")
+    void bothSidesReportAConflictThatIsOldAndHasNewValidators() {
+        String events = "split exclude appoint:2 demote:1 " + "pay pay:1 ".repeat(110) + "off";
+
+        HistoryReport report = ClubSearch.run(history(2, Voting.Stall.WAIT, 1, events));
+
+        assertThat(report.broken()).isEmpty();
+        assertThat(report.counts()).containsKey("remedy-rejoin");
     }
 
     @Test

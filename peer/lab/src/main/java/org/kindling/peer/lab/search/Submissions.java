@@ -91,7 +91,10 @@ final class Submissions implements StepListener {
                 .findFirst();
     }
 
-    /** A payment is covered and has no rival but for its nonce; a decision may be overtaken by another. */
+    /**
+     * A payment is covered and has no rival but for its nonce; a decision may be overtaken by another. In a rest a peer
+     * says that a transaction is void, and drops it only with the next blocks.
+     */
     private boolean isVoid(Accepted one) {
         PeerView view = view(one.machine());
         TransactionBody body = one.transaction().body();
@@ -105,8 +108,7 @@ final class Submissions implements StepListener {
                 })
                 .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()
                         && (body.nonce() > next
-                                || !(body.payload() instanceof Payload.Transfer)
-                                        && view.delay(one.transaction()).isVoid()));
+                                || (isExpired || !(body.payload() instanceof Payload.Transfer)) && view.delay(one.transaction()).isVoid()));
     }
 
     private static String describe(Transaction transaction) {

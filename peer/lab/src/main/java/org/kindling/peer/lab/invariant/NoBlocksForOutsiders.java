@@ -4,11 +4,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.peer.lab.model.PeerPlan;
@@ -21,7 +24,8 @@ import org.kindling.protocol.message.Message;
 
 /**
  * INV-013: in a private network a peer sends blocks and headers only to peers that its ledger counts, or would admit
- * with their credentials. The block that ends this may still be sent, but no descendant.
+ * with their credentials. The block that ends this may still be sent, but no descendant. In a conflict a former member
+ * gets the blocks that prove it.
  */
 final class NoBlocksForOutsiders implements Invariant {
     private final MemberTransactions rules;
@@ -63,12 +67,31 @@ final class NoBlocksForOutsiders implements Invariant {
                 PeerPlan to = plans.get(keys.get(send.link()));
                 if (sent.isAbove(permitted)
                         && to != null
-                        && !isCounted(peer.view().orElseThrow(), to)) {
+                        && !isCounted(peer.view().orElseThrow(), to)
+                        && !provesConflict(peer.view().orElseThrow(), to, send.message())) {
                     return Optional.of("sends block " + sent + " to the outsider at " + to.endpoint());
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** From the parting up to the block after the first with a vote that makes one of them final. */
+    private static boolean provesConflict(PeerView ledger, PeerPlan to, Message message) {
+        Height parting = ledger.finality().agreedHeight();
+        VotingRules voting = VotingRules.of(ledger.spec());
+        return ledger.finality().hasConflict()
+                && Members.status(ledger::account, to.key().publicKey()).isKnown()
+                && PersistBeforeSend.headersIn(message).stream()
+                        .allMatch(header -> header.height().isAbove(parting))
+                && LongStream.range(parting.value() + 1, highestIn(message).value() - 1)
+                        .mapToObj(height ->
+                                ledger.headerAt(Height.of(height)).flatMap(header -> ledger.block(header.id())))
+                        .flatMap(Optional::stream)
+                        .flatMap(block -> block.votes().cast().stream())
+                        .filter(vote -> voting.makesFinal(vote.content()))
+                        .flatMap(vote -> ledger.header(vote.source().block()).stream())
+                        .noneMatch(source -> source.height().isAbove(parting));
     }
 
     private static Height highestIn(Message message) {

@@ -173,7 +173,7 @@ final class ClubOperator {
                                         new Instruction.ConfirmTime(OptionalLong.of(
                                                 club.simulation().now().toEpochMilli()))));
             case LINK, START_VALIDATORS -> hasLasted && club.isLinked() ? Outcome.NEXT : Outcome.PENDING;
-            case TAKE_OVER -> doIf(hasLatestBlocks(machine), () -> club.restart(machine, machine.disk()::takeOver));
+            case TAKE_OVER -> doIf(hasLatestBlocks(machine), () -> takeOver(machine));
             case REPLACE_VALIDATOR -> hasLasted ? replace(machine) : Outcome.PENDING;
             case EXCLUDE -> exclude(machine, remedy.validators());
             case FORK -> hasLasted ? fork(machine) : Outcome.PENDING;
@@ -187,6 +187,16 @@ final class ClubOperator {
         }
         step.run();
         return Outcome.DONE;
+    }
+
+    /** Without {@code --join} if no other peer exists any more (docs/recovery.md). */
+    private void takeOver(LabPeer machine) {
+        club.restart(machine, () -> {
+            machine.disk().takeOver();
+            if (club.machines().size() == 1) {
+                machine.reconfigure(machine.plan().withDoors(List.of()));
+            }
+        });
     }
 
     private boolean hasLatestBlocks(LabPeer machine) {

@@ -38,6 +38,7 @@ final class SmallClubsStory {
             advice keeps two validators together          | 2 | WAIT      | alone                | genuine-proof
             both sides report a mutual exclusion          | 2 | WAIT      | split exclude        | remedy-rejoin
             both sides report a conflict by a leak        | 2 | LEAK      | alone alone:1        | remedy-rejoin
+            so does a peer that the other side has removed | 2 | WAIT | split:1 exclude sleep:1 remove:1 | remedy-rejoin
             a clock a year ahead makes nothing final      | 1 | WAIT      | recover-key ahead    | remedy-correct-clock
             nor does it leave blocks in the future        | 2 | WAIT      | ahead                | remedy-correct-clock
             a lone validator goes on after weeks          | 1 | WAIT      | split off            | remedy-confirm-clock

@@ -11,12 +11,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -52,13 +54,7 @@ final class LongBreakIT {
 
     @Test
     void statusAsksForTheDateAndThePrintedCommandContinuesTheChain() throws Exception {
-        try (Kindling empty = Kindling.start(directory, "peer", "--network", ".", "--data", "me", "--json")) {
-            empty.ready();
-        }
-        try (Backdating past = new Backdating(founded)) {
-            past.join(directory.resolve("me"), Endpoint.parse("127.0.0.1:4711"), keys.get(0));
-            past.run(Duration.ofSeconds(10));
-        }
+        runInThePast("me", founded);
 
         try (Kindling peer =
                 Kindling.start(directory, "peer", "--data", "me", "--validator", "validator-1.wallet", "--json")) {
@@ -94,6 +90,29 @@ final class LongBreakIT {
             assertThat(command("confirm", "first-start").out()).startsWith("confirmed");
 
             Patience.until("a block is final", () -> finalHeight() > 0);
+        }
+    }
+
+    @Test
+    void ofTwoHistoriesOfOneValidatorOnlyTheLaterCanGoOn() throws Exception {
+        runInThePast("earlier", founded);
+        runInThePast("me", founded.plusSeconds(3_600));
+        new SigningKeyFile(keys.get(0).publicKey(), Optional.empty()).writeTo(directory.resolve("me"));
+        String earlier = directory.resolve("earlier").toString();
+
+        assertThat(command("network", "rejoin", earlier).err()).contains("needs the votes", "nothing was changed");
+        assertThat(CommandOutput.by("network", "rejoin", directory.resolve("me").toString(), "--data", earlier)
+                        .exitCode())
+                .isZero();
+    }
+
+    private void runInThePast(String data, Instant since) throws Exception {
+        try (Kindling empty = Kindling.start(directory, "peer", "--network", ".", "--data", data, "--json")) {
+            empty.ready();
+        }
+        try (Backdating past = new Backdating(since)) {
+            past.join(directory.resolve(data), Endpoint.parse("127.0.0.1:4711"), keys.get(0));
+            past.run(Duration.ofSeconds(20));
         }
     }
 

@@ -238,6 +238,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
             components.out.report(new Fact.SubmissionSettled(
                     event.token(), event.transaction().id(), new Verdict.Rejected(Fault.NOT_A_MEMBER)));
         } else {
+            components.witness.submitted(event.transaction(), nowMillis);
             handlers.submissions.submitted(event, nowMillis);
         }
     }

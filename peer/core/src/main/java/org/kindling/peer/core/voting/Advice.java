@@ -39,7 +39,10 @@ public final class Advice {
             return steps(Kind.CORRECT_CLOCK, Kind.CONFIRM_CLOCK);
         }
         List<Remedy> own = forOwnValidator(view, nowMillis);
-        if (!own.isEmpty() || !view.finality().isStalled()) {
+        // A peer that the members refuse receives no votes, which says nothing about the validators.
+        boolean isShutOut = view.spec().membership().isPrivate()
+                && view.membership().refusal().isPresent();
+        if (!own.isEmpty() || !view.finality().isStalled() || isShutOut) {
             return own;
         }
         boolean isResuming = !view.sync().isCaughtUp() && !view.links().isEmpty()
@@ -82,17 +85,20 @@ public final class Advice {
         if (untilMillis - nowMillis <= WAIT_MILLIS_MAX) {
             return steps(Kind.CORRECT_CLOCK, Kind.WAIT);
         }
+        boolean isFinalPast = view.spec().beginOf(view.finality().last().slot()) <= nowMillis;
+        return Stream.concat(steps(Kind.CORRECT_CLOCK).stream(), withoutOwnKey(view, isFinalPast).stream())
+                .toList();
+    }
+
+    private static List<Remedy> withoutOwnKey(PeerView view, boolean isFinalPast) {
         PublicKey own = view.ownValidator().key();
-        boolean isReplaceable = view.presence(own).isValidator()
+        boolean isReplaceable = isFinalPast
+                && view.presence(own).isValidator()
                 && view.voters().size() > 1
-                && view.spec().beginOf(view.finality().last().slot()) <= nowMillis
                 && (canExclude(view) || !view.finality().isStalled());
         return isReplaceable
-                ? List.of(
-                        Remedy.of(Kind.CORRECT_CLOCK),
-                        new Remedy(Kind.REPLACE_VALIDATOR, List.of(own)),
-                        Remedy.of(Kind.FORK))
-                : steps(Kind.CORRECT_CLOCK, Kind.FORK);
+                ? List.of(new Remedy(Kind.REPLACE_VALIDATOR, List.of(own)), Remedy.of(Kind.FORK))
+                : steps(Kind.FORK);
     }
 
     private static boolean canExclude(PeerView view) {
@@ -114,8 +120,12 @@ public final class Advice {
         }
         if (hindered.equals(List.of(view.ownValidator().key()))
                 && view.self().content().roles().contains(Role.PRODUCER)) {
-            // It listens for a few slots after its start.
-            remedies.add(Remedy.of(Kind.WAIT));
+            // It listens for a few slots after its start, but never votes from an earlier source again.
+            boolean isBeyond = view.ownValidator()
+                    .signed()
+                    .source()
+                    .isAfter(view.finality().justified().slot());
+            remedies.addAll(isBeyond ? withoutOwnKey(view, /* isFinalPast= */ true) : steps(Kind.WAIT));
         } else if (!hindered.isEmpty()) {
             remedies.add(new Remedy(Kind.CHECK_VALIDATORS, hindered));
         } else {

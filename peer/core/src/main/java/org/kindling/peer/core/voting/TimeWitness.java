@@ -1,6 +1,7 @@
 package org.kindling.peer.core.voting;
 
 import java.util.List;
+import java.util.Set;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.RecoveredState;
@@ -9,12 +10,12 @@ import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.IpAddress;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.RuleSet;
-import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.ledger.Transaction;
 
 /**
  * Keeps a validator from signing far beyond its newest block on the word of its own clock alone (decision 32).
@@ -41,6 +42,7 @@ public final class TimeWitness {
     private final Sessions sessions;
     private final Mempool mempool;
     private final boolean mayBeFirstStart;
+    private final Set<Hash> submitted = BoundedMap.set(TRANSACTIONS_MAX);
     private long trustedMillis;
     private boolean isMissing;
 
@@ -71,8 +73,9 @@ public final class TimeWitness {
         if (chain.height().isGenesis() && mayBeFirstStart) {
             return;
         }
-        isMissing = gapMillis(nowMillis) > gapMax && !isWitnessed(nowMillis);
+        isMissing = gapMillis(nowMillis) > gapMax && !isWitnessed();
         if (!isMissing) {
+            submitted.clear();
             isDenied = false;
             trustedMillis = nowMillis;
         }
@@ -83,7 +86,7 @@ public final class TimeWitness {
     }
 
     /** A transaction may have been signed with the same wrong clock, so any other clock outweighs it. */
-    private boolean isWitnessed(long nowMillis) {
+    private boolean isWitnessed() {
         // The clock of an older link was compared before the gap.
         List<Session> links = sessions.settled().stream()
                 .filter(link -> link.sinceMillis() > trustedMillis)
@@ -92,16 +95,14 @@ public final class TimeWitness {
             isDenied = links.stream().noneMatch(link -> agrees(link.clockOffsetMillis()));
             return !isDenied;
         }
-        return !isDenied
-                && mempool.list(TRANSACTIONS_MAX).stream().anyMatch(waiting -> isOfNow(waiting.body(), nowMillis));
+        return !isDenied && submitted.stream().anyMatch(mempool::contains);
     }
 
-    /** Peers sign their joins and signs of life by themselves, with a height for an expiry. */
-    private static boolean isOfNow(TransactionBody body, long nowMillis) {
-        long expiry = body.expiry().value();
-        return expiry >= TransactionBody.TIME_MIN
-                ? expiry >= nowMillis
-                : !(body.payload() instanceof Payload.Join || body.payload() instanceof PayloadV2.Ready);
+    /** A transaction counts only if it arrives after the gap, and once the mempool has found it valid at this time. */
+    public void submitted(Transaction transaction, long nowMillis) {
+        if (gapMillis(nowMillis) > GAP_MILLIS && !mempool.contains(transaction.id())) {
+            submitted.add(transaction.id());
+        }
     }
 
     /** Whether two times that differ by this much confirm each other. */
@@ -137,9 +138,8 @@ public final class TimeWitness {
     }
 
     public void confirm(Instruction.ConfirmTime word, long nowMillis) {
-        if (word.timeMillis().isPresent()
-                ? agrees(word.timeMillis().getAsLong() - nowMillis)
-                : gapMillis(nowMillis) <= LENIENT_GAP_MILLIS) {
+        word.timeMillis().ifPresent(stated -> isDenied = !agrees(stated - nowMillis));
+        if (!isDenied && (word.timeMillis().isPresent() || gapMillis(nowMillis) <= LENIENT_GAP_MILLIS)) {
             trustedMillis = nowMillis;
         }
     }

@@ -125,4 +125,26 @@ final class TimeWitnessTest {
 
         assertThat(signedWithin(10, later)).isEmpty();
     }
+
+    @Test
+    void aPaymentThatHasWaitedSinceBeforeTheGapIsNoWitness() {
+        before.step(new Event.Instructed(new Instruction.StopMining()));
+        pay(before, before.now);
+        before.serve();
+
+        before.pass(6 * DAY);
+
+        assertThat(signedWithin(10, running(before))).isEmpty();
+        assertThat(before.peer.view().mempoolSize()).isOne();
+    }
+
+    @Test
+    void aWalletWithAnotherTimeOutweighsOneThatTellsNone() {
+        PeerFixture later = running(before.restarted(40 * DAY));
+
+        confirm(later, OptionalLong.of(before.now));
+        confirm(later, OptionalLong.empty());
+
+        assertThat(signedWithin(10, later)).isEmpty();
+    }
 }

@@ -6,10 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.files.Draft;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.shell.disk.store.LedgerSwap;
 import org.kindling.peer.shell.disk.store.PeerFiles;
+import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.peer.shell.disk.store.Store;
+import org.kindling.protocol.crypto.PublicKey;
 
 /**
  * Gives a stopped peer the ledger of the other side of a conflict, with all blocks checked.
@@ -42,8 +47,13 @@ public record NetworkRejoin(Path data, Path other) {
             new NetworkImport(file, imported).run(percent -> {});
             LedgerComparison comparison =
                     LedgerCopy.read(data, draft.directory().resolve("own"), here -> {
-                        LedgerComparison found =
-                                LedgerCopy.open(other, imported, there -> LedgerComparison.of(here, there));
+                        LedgerComparison found = LedgerCopy.open(other, imported, there -> {
+                            LedgerComparison sides = LedgerComparison.of(here, there);
+                            if (sides.isConflict()) {
+                                requireProgress(here.recovered().lastSigned(), there.view());
+                            }
+                            return sides;
+                        });
                         keepSigned(here, imported);
                         return found;
                     });
@@ -52,6 +62,20 @@ public record NetworkRejoin(Path data, Path other) {
             }
             swap.replaceWith(imported);
             return new Result(comparison, swap.latest().orElseThrow(), true);
+        }
+    }
+
+    /** A key never votes from an earlier source again, so the other validators must get beyond that without it. */
+    private void requireProgress(LastSigned signed, PeerView there) throws IOException {
+        Optional<PublicKey> own = SigningKeyFile.in(data).map(SigningKeyFile::key);
+        long all = there.voters().stream().mapToLong(Voter::stake).sum();
+        boolean isNeeded = there.voters().stream()
+                .anyMatch(voter -> own.equals(Optional.of(voter.key())) && 3 * voter.stake() >= all);
+        if (isNeeded && signed.source().isAfter(there.finality().justified().slot())) {
+            throw new LedgerComparison.Mismatch(
+                    "the other side needs the votes of this validator, which would contradict those that it has cast here;"
+                            + " nothing was changed. Let the peers of that side rejoin this one, and resend their payments with 'kindling network conflict --resend';"
+                            + " or continue that side with 'kindling network fork'");
         }
     }
 

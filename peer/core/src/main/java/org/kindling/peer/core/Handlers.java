@@ -143,7 +143,17 @@ final class Handlers {
                 headers, importer, chain, sync, gossip, peer.compactBlocks, mempool, peer.storage, out);
         damagedBlocks = new DamagedBlocks(setup, chain, sessions, out);
         production = new BlockProduction(
-                spec, chain, peer.producer, importer, ownVotes, peer.rules, sync, peer.clock, peer.storage, out);
+                spec,
+                chain,
+                peer.producer,
+                importer,
+                ownVotes,
+                members,
+                peer.rules,
+                sync,
+                peer.clock,
+                peer.storage,
+                out);
         requests = new RequestHandler(limits.sync(), chain, mempool, finality, gossip, sessions, out);
         snapshotServer = new SnapshotServer(chain, finality, sessions, out);
         backfill = new Backfill(setup, chain, sync, gossip, sessions, links, operations, out);

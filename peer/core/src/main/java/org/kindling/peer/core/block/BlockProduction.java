@@ -4,12 +4,14 @@ import org.kindling.peer.boundary.ConsensusKind;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.consensus.Producer;
+import org.kindling.peer.core.membership.MemberHandler;
 import org.kindling.peer.core.operation.StorageRecovery;
 import org.kindling.peer.core.rules.RuleHandler;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Voting;
 
 /** Makes the blocks and votes of this peer while it is fit to. */
 public final class BlockProduction {
@@ -18,6 +20,7 @@ public final class BlockProduction {
     private final Producer producer;
     private final BlockImporter importer;
     private final OwnVotes ownVotes;
+    private final MemberHandler members;
     private final RuleHandler rules;
     private final Sync sync;
     private final ClockWatch clock;
@@ -30,6 +33,7 @@ public final class BlockProduction {
             Producer producer,
             BlockImporter importer,
             OwnVotes ownVotes,
+            MemberHandler members,
             RuleHandler rules,
             Sync sync,
             ClockWatch clock,
@@ -40,6 +44,7 @@ public final class BlockProduction {
         this.producer = producer;
         this.importer = importer;
         this.ownVotes = ownVotes;
+        this.members = members;
         this.rules = rules;
         this.sync = sync;
         this.clock = clock;
@@ -62,7 +67,9 @@ public final class BlockProduction {
                 && !rules.isOutdated()
                 && chain.isComplete();
         boolean mayProduce = ConsensusKind.of(spec) != ConsensusKind.STAKE || ownVotes.mayPropose();
-        if (isFit && mayProduce && !importer.isImportingOwn()) {
+        // A removed validator would take the others for absent.
+        boolean wouldLeak = spec.voting().stall() == Voting.Stall.LEAK && members.isCutOff();
+        if (isFit && mayProduce && !wouldLeak && !importer.isImportingOwn()) {
             producer.resume();
         } else {
             producer.pause();

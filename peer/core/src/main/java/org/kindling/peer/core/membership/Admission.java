@@ -49,6 +49,9 @@ public final class Admission {
     /** An unproven link that delivers no block for so long is closed. */
     private static final long UNPROVEN_IDLE_MILLIS = 30_000;
 
+    /** The same for a removed member, which must learn of that before a leak lets it go on alone. */
+    private static final long REMOVED_IDLE_MILLIS = 5_000;
+
     private static final Set<MessageKind> SENT_TO_UNPROVEN = EnumSet.of(
             MessageKind.KNOCK,
             MessageKind.HELLO,
@@ -265,10 +268,13 @@ public final class Admission {
     }
 
     private Optional<Fault> served(LinkId link, Remote remote, long nowMillis) {
+        boolean isRemoved = ledger.status(remote.key()).isRemoved() && !ledger.isBehind() && !evidence.isOwedTo(link);
         return sessions.find(link)
                 .filter(session -> !ledger.mayBeOld(nowMillis)
                         || chain.isOnBestChain(session.tip().block())
-                        || nowMillis >= Math.max(session.sinceMillis(), session.usefulAtMillis()) + UNPROVEN_IDLE_MILLIS
+                        || nowMillis
+                                >= Math.max(session.sinceMillis(), session.usefulAtMillis())
+                                        + (isRemoved ? REMOVED_IDLE_MILLIS : UNPROVEN_IDLE_MILLIS)
                         || fault(remote).isEmpty())
                 .map(session -> reasonToEnd(remote));
     }

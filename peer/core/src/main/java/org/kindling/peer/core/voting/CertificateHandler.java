@@ -134,7 +134,8 @@ public final class CertificateHandler {
     private List<LinkId> unexplained() {
         claims.entrySet().removeIf(claim -> sessions.find(claim.getKey()).isEmpty() || !isNew(claim.getValue()));
         List<LinkId> unexplained = new ArrayList<>();
-        new LinkedHashMap<>(claims).forEach((link, certificate) -> {
+        Map<LinkId, Certificate> open = new LinkedHashMap<>(claims);
+        open.forEach((link, certificate) -> {
             if (chain.hasBlock(certificate.content().target().block())
                     && chain.lacking().isEmpty()) {
                 claims.remove(link);

@@ -26,6 +26,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberRole;
 
 /** Founds a fork at a peer, starts it, and compares what its peer shows with what the old one does. */
@@ -52,6 +53,7 @@ final class ForkCheck {
         club.count("fork-compared");
         check.expect("the number of unexplained entries", 0L, (long) fork.unexplained());
         check.expect("the rules", view(at).rules().active(), next.rules().active());
+        check.expectNoEarlyRecovery(next);
         check.compare(next, /* isClockRight= */ !club.hasWrongClock(at) && view(at).pausedUntilMillis() == 0);
     }
 
@@ -132,6 +134,24 @@ final class ForkCheck {
                         "the keys" + whose,
                         old.keys(address).map(KeyStatus::keys),
                         next.keys(address).map(KeyStatus::keys));
+            }
+        }
+    }
+
+    /** A block in the future completes a recovery in the old network, and must not do so in the fork. */
+    private void expectNoEarlyRecovery(PeerView next) {
+        for (Block block : finalBlocks) {
+            long ageMillis =
+                    club.simulation().now().toEpochMilli() - block.header().timeMillis();
+            for (Transaction transaction : block.transactions()) {
+                if (transaction.body().payload() instanceof PayloadV2.RecoverKeys recover) {
+                    KeyRecovery.Content content = recover.recovery().content();
+                    next.keys(Address.of(content.account()))
+                            .map(KeyStatus::keys)
+                            .filter(keys ->
+                                    keys.signers().equals(content.signers()) && ageMillis < keys.recoveryMillis())
+                            .ifPresent(keys -> club.fail(ClubProperty.FORK, "a fork completes a recovery early"));
+                }
             }
         }
     }

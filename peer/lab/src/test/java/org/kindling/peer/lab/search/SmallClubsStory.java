@@ -42,7 +42,7 @@ final class SmallClubsStory {
             a clock a year ahead makes nothing final      | 1 | WAIT      | recover-key ahead    | remedy-correct-clock
             nor does it leave blocks in the future        | 2 | WAIT      | ahead                | remedy-correct-clock
             a lone validator goes on after weeks          | 1 | WAIT      | split off            | remedy-confirm-clock
-            two wrong clocks leave a fork as the way out  | 1 | WAIT      | ahead ahead:1        | remedy-fork
+            two wrong clocks leave a fork as the way out  | 1 | WAIT      | recover-key ahead ahead:1 | remedy-fork
             the founder hands over and switches off       | 2 | WAIT      | remove               | validator-retired
             a lost validator is excluded                  | 2 | WAIT      | lose                 | remedy-exclude
             a long stall ends when the validator returns  | 2 | WAIT      | off linger           | genuine-proof
@@ -54,7 +54,7 @@ final class SmallClubsStory {
             a fork keeps new names                        | 1 | WAIT      | rename fork          | fork-compared
             copied keys start no second history           | 1 | WAIT      | off restore          | remedy-take-over
             replaced keys and removed signers do not read | 1 | WAIT      | change-key expel     | former-reader
-            a member that missed a secret returns         | 1 | WAIT      | off renew-secret     | genuine-proof
+            a member that missed a secret returns         | 1 | WAIT      | off renew-secret off | genuine-proof
             links work when the founder is alone again    | 1 | WAIT      | appoint pay demote   | genuine-proof
             """)
     void aFixedSequenceKeepsAllProperties(

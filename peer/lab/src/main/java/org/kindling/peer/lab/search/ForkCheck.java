@@ -51,7 +51,7 @@ final class ForkCheck {
         Fork fork = check.found();
         PeerView next = check.start(fork);
         club.count("fork-compared");
-        check.expect("the number of unexplained entries", 0L, (long) fork.unexplained());
+        check.expect("the number of unexplained entries", 0L, fork.unexplained());
         check.expect("the rules", view(at).rules().active(), next.rules().active());
         check.expectNoEarlyRecovery(next);
         check.compare(next, /* isClockRight= */ !club.hasWrongClock(at) && view(at).pausedUntilMillis() == 0);

@@ -67,9 +67,12 @@ final class SmallClubsStory {
         assertThat(report.counts()).as(history.replay()).containsKey(occurred);
     }
 
-    /** A head that could not grow; a justified branch beside the final one; a dispute with a clock that is gone. */
+    /**
+     * A head that could not grow; a justified branch beside the final one; a dispute with a clock that is gone; a
+     * removed validator that leaked alone.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {43, 238, 241})
+    @ValueSource(longs = {43, 238, 241, 467})
     void seedsThatFoundAFault(long seed) {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed)));
     }

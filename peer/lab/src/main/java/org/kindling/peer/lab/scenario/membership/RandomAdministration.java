@@ -161,6 +161,15 @@ public final class RandomAdministration extends Scenario {
             }
             isFinalising = faults.areOnlyStops() && promises.isFinalising();
         }
+        finish(club, faults, promises);
+        run.measure("snapshots", snapshots.count());
+        run.measure("machines", club.machines().size());
+        run.measure("acknowledged", club.submissions().acknowledged());
+        commands.outcomes().forEach(run::measure);
+    }
+
+    private static void finish(Club club, ClubFaults faults, ClubPromises promises) {
+        ScenarioRun run = club.run();
         if (!run.hasFailed()) {
             faults.end();
             promises.expectAll();
@@ -175,9 +184,5 @@ public final class RandomAdministration extends Scenario {
                     .limit(1)
                     .forEach(place -> LedgerAudit.expectClean(run, place));
         }
-        run.measure("snapshots", snapshots.count());
-        run.measure("machines", club.machines().size());
-        run.measure("acknowledged", club.submissions().acknowledged());
-        commands.outcomes().forEach(run::measure);
     }
 }

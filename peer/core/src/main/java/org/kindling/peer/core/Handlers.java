@@ -142,22 +142,26 @@ final class Handlers {
         blocks = new BlockHandler(
                 headers, importer, chain, sync, gossip, peer.compactBlocks, mempool, peer.storage, out);
         damagedBlocks = new DamagedBlocks(setup, chain, sessions, out);
-        production = new BlockProduction(
-                spec,
-                chain,
+        production = production(peer);
+        requests = new RequestHandler(limits.sync(), chain, mempool, finality, gossip, sessions, out);
+        snapshotServer = new SnapshotServer(chain, finality, sessions, out);
+        backfill = new Backfill(setup, chain, sync, gossip, sessions, links, operations, out);
+        snapshotJoin = new SnapshotJoin(setup, chain, finality, sessions, importer, backfill, out);
+    }
+
+    private BlockProduction production(PeerComponents peer) {
+        return new BlockProduction(
+                peer.setup.spec(),
+                peer.chain,
                 peer.producer,
                 importer,
                 ownVotes,
                 members,
                 peer.rules,
-                sync,
+                peer.sync,
                 peer.clock,
                 peer.storage,
-                out);
-        requests = new RequestHandler(limits.sync(), chain, mempool, finality, gossip, sessions, out);
-        snapshotServer = new SnapshotServer(chain, finality, sessions, out);
-        backfill = new Backfill(setup, chain, sync, gossip, sessions, links, operations, out);
-        snapshotJoin = new SnapshotJoin(setup, chain, finality, sessions, importer, backfill, out);
+                peer.out);
     }
 
     private LinkProtocols protocols(PeerComponents peer) {

@@ -25,7 +25,6 @@ import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.BlockFixture;
-import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -36,7 +35,6 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
@@ -57,6 +55,9 @@ public final class PeerFixture {
 
     /** The host of this peer as observed by all remote peers. */
     public String seenHost = "10.0.0.1";
+
+    /** The software that all remote peers name. */
+    public String agent = "other/1";
 
     /** Offset of the clocks of all remote peers. */
     public long theirsAheadMillis;
@@ -286,7 +287,7 @@ public final class PeerFixture {
                 spec.id(),
                 record(owner(link), home(link)),
                 tip,
-                spec.firstRules().isSecondOrLater() ? KnownVersion.addTo("other/1", RuleSet.LATEST_VERSION) : "other/1",
+                agent,
                 now + theirsAheadMillis,
                 seenHost);
     }

@@ -10,6 +10,7 @@ import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
+import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -32,6 +33,7 @@ final class LoneValidator {
     }
 
     static PeerFixture running(PeerFixture peer) {
+        peer.agent = KnownVersion.addTo("other/1", RuleSet.LATEST_VERSION);
         peer.started().step(new Event.Instructed(new Instruction.StartMining()));
         return peer;
     }

@@ -2,13 +2,9 @@ package org.kindling.cli.transaction;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
-import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
@@ -47,8 +43,6 @@ public final class FeeOption {
                     + " ${DEFAULT-VALUE}).")
     private String validFor;
 
-    private boolean isDateChecked;
-
     /** Signs the next transaction of this key, and submits it. */
     public SubmitAnswer send(KeyPair key, Payload payload, PeerOption peer, TokenOption token) {
         Transaction transaction = peer.query(client -> sign(next(client, client.network(), key), payload));
@@ -63,7 +57,6 @@ public final class FeeOption {
     /** The same for the account that a wallet signs for. */
     public TransactionSigner next(PeerClient client, NetworkAnswer network, Wallet wallet) throws IOException {
         Duration lifetime = Durations.positive("--valid-for", validFor);
-        network.unconfirmedTime().ifPresent(this::requireRightDate);
         if (network.blockIntervalMillis().isEmpty()) {
             LoggerFactory.getLogger(FeeOption.class)
                     .warn(
@@ -75,23 +68,6 @@ public final class FeeOption {
             return TransactionSigner.next(client, network, wallet, lifetime);
         } catch (RefusedException e) {
             throw Sending.refusal(e);
-        }
-    }
-
-    /** The peer takes a transaction as a witness of its time, although this command may read the same clock. */
-    private void requireRightDate(Instant ofPeer) {
-        if (isDateChecked) {
-            return;
-        }
-        isDateChecked = true;
-        LocalDate date = LocalDate.ofInstant(ofPeer, ZoneId.systemDefault());
-        boolean isSameDay = Duration.between(ofPeer, Instant.now()).abs().toDays() == 0;
-        if (!isSameDay || !Terminal.agrees("The network has been off for a while. Is today " + date + "?")) {
-            throw new CommandFailed(
-                            ExitCode.REFUSED,
-                            "the peer takes today for " + date
-                                    + "; nothing was signed; correct the clock that is wrong, and restart the peer")
-                    .because("time-differs");
         }
     }
 

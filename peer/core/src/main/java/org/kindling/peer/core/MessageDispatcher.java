@@ -169,6 +169,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
         }
         Optional<Fault> fault = handlers.headers.received(link, headers, nowMillis);
         handlers.importer.apply(handlers.certificates.evaluate(), nowMillis);
+        handlers.certificates.trace(headers.headers());
         if (!headers.headers().isEmpty()) {
             handlers.requests.checkBranch(
                     link, headers.headers().get(headers.headers().size() - 1), nowMillis);

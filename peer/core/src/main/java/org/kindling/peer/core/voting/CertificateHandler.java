@@ -24,6 +24,7 @@ import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -57,6 +58,9 @@ public final class CertificateHandler {
     /** False where anyone may have been a validator, and none can be excluded: sold keys could invent a conflict. */
     private final boolean trustsFormerValidators;
 
+    /** With a leak, any appointed validator can make its own branch final, so its word is as good as its blocks. */
+    private final boolean mayOneDecide;
+
     /** The latest certificate of each link that says something new; its signatures may be unchecked. */
     private final Map<LinkId, Certificate> claims = new LinkedHashMap<>();
 
@@ -78,6 +82,7 @@ public final class CertificateHandler {
         this.operations = operations;
         this.out = out;
         this.rules = VotingRules.of(spec);
+        this.mayOneDecide = spec.membership().isOn() && spec.voting().stall() == Voting.Stall.LEAK;
         this.search = new BranchSearch(chain, sync, out);
         this.trustsFormerValidators = spec.membership().isOn() || spec.voting().stall() == Voting.Stall.OPERATOR;
     }
@@ -149,7 +154,8 @@ public final class CertificateHandler {
 
     private boolean isOfKnownValidators(Certificate certificate) {
         Validators stakes = chain.votesInBlocks().proposers();
-        return stakes.isThird(stakes.weightOf(certificate.signers()));
+        long signed = stakes.weightOf(certificate.signers());
+        return stakes.isThird(signed) || mayOneDecide && signed > 0;
     }
 
     /**
@@ -191,6 +197,29 @@ public final class CertificateHandler {
      */
     public void announce() {
         sessions.settled().forEach(session -> finality.sendCertificate(session.link(), out));
+    }
+
+    /**
+     * Reports a conflict with a branch whose headers are not accepted, because they lie in the future. Their hashes
+     * still lead from a certified block down to the local chain.
+     */
+    public void trace(List<BlockHeader> headers) {
+        for (Certificate certificate : waiting) {
+            Checkpoint theirs = certificate.content().source();
+            Hash below = theirs.block();
+            for (int i = headers.size() - 1; i >= 0; i--) {
+                if (headers.get(i).id().equals(below) && !chain.hasHeader(below)) {
+                    below = headers.get(i).parent();
+                }
+            }
+            boolean hasParted = !below.equals(theirs.block())
+                    && chain.history().isEmpty()
+                    && chain.hasHeader(below)
+                    && !chain.isSameBranch(finality.lastFinal().block(), below);
+            if (hasParted) {
+                finality.reportConflict(theirs, below, out);
+            }
+        }
     }
 
     /** Evaluates all waiting certificates; called when one arrives and when the chain has grown. */

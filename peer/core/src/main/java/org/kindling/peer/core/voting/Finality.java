@@ -324,11 +324,16 @@ public final class Finality {
      * @return whether it is the first
      */
     boolean reportConflict(Checkpoint theirs, Outbox out) {
+        return reportConflict(theirs, theirs.block(), out);
+    }
+
+    /** @param ancestor the block of that checkpoint, or the highest known one below it */
+    boolean reportConflict(Checkpoint theirs, Hash ancestor, Outbox out) {
         boolean isFirst = conflict == null;
         if (!isConflictLocated) {
             conflict = theirs;
-            isConflictLocated = chain.hasHeader(theirs.block());
-            agreedHeight = chain.checkpoints().sharedHeight(theirs.block());
+            isConflictLocated = chain.hasHeader(ancestor);
+            agreedHeight = chain.checkpoints().sharedHeight(ancestor);
         }
         if (isFirst) {
             out.report(new VotingFact.Conflict(lastFinal, theirs));

@@ -112,7 +112,9 @@ public final class OwnVotes {
             out.report(new VotingFact.TwinHeard(
                     validator.publicKey(), vote.target().slot()));
         }
+        // A record on a disk without blocks would pass for a complete history at the next start.
         if (origin == SigningGuard.Origin.DOPPELGANGER
+                        && !(isHistoryMissing() && chain.height().isGenesis())
                 || origin == SigningGuard.Origin.FORGOTTEN && !isHistoryMissing()) {
             persistSigned();
         }
@@ -215,6 +217,9 @@ public final class OwnVotes {
         Slot slot = spec.slotAt(nowMillis);
         updateHistory(nowMillis);
         if (rest.isSettled() || !isVoting()) {
+            if (slot.isAfter(next) && clock.isDisputed()) {
+                clock.compare();
+            }
             next = next.orLater(slot);
             return;
         }

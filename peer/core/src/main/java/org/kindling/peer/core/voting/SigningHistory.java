@@ -91,9 +91,14 @@ public final class SigningHistory {
         this.start = spec.slotAt(nowMillis);
         this.checked = start;
         this.calm = start;
-        this.isComplete = signatures.isWithoutKnownLoss()
-                && (!recovered.lastSigned().equals(LastSigned.NOTHING)
-                        || !hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, start));
+        this.isComplete =
+                signatures.isWithoutKnownLoss() && (!recovered.lastSigned().equals(LastSigned.NOTHING) || isYoung());
+    }
+
+    /** To a clock that is far behind, every network looks young. */
+    private boolean isYoung() {
+        return !hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, start)
+                && (signatures == Signatures.ON_DISK || startMillis >= spec.genesisTimeMillis() - FIRST_LINK_MILLIS);
     }
 
     void confirmFirstStart() {

@@ -91,7 +91,7 @@ record Founding(int validators, Voting.Stall stall) {
                         "club",
                         Simulation.ORIGIN.toEpochMilli(),
                         "club",
-                        /* rulesId= */ 1,
+                        /* branch= */ 1,
                         new NetworkSpec.Rules.Stake(),
                         Amount.ZERO,
                         Amount.ZERO,

@@ -69,10 +69,11 @@ final class SmallClubsStory {
 
     /**
      * A head that could not grow; a justified branch beside the final one; a dispute with a clock that is gone; a
-     * removed validator that leaked alone.
+     * removed validator that leaked alone; a dispute that outlasted a rest; two conflicts with blocks in the future;
+     * copied keys with a clock before genesis.
      */
     @ParameterizedTest
-    @ValueSource(longs = {43, 238, 241, 467})
+    @ValueSource(longs = {43, 238, 241, 467, 758, 806, 878, 1062})
     void seedsThatFoundAFault(long seed) {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed)));
     }

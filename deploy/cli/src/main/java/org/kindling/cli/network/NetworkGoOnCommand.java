@@ -169,6 +169,11 @@ final class NetworkGoOnCommand implements Runnable {
                                 ExitCode.REFUSED, "nothing was saved or sent; ask the owners to start their peers")
                         .because("not-confirmed");
             }
+            if (!isForced) {
+                // One may have returned while the question was open.
+                StuckNetwork.seenBy(peer, Optional.of(key.publicKey()).filter(any -> stuck.isByAdministrators()))
+                        .requireNoneRuns(absent);
+            }
         }
         save(signed);
         if (stuck.missing(signed) > 0) {

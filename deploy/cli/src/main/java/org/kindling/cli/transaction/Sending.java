@@ -2,14 +2,19 @@ package org.kindling.cli.transaction;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.OutcomeUnknownException;
+import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.RefusedException;
 import org.kindling.client.SignedPayload;
@@ -31,10 +36,33 @@ public final class Sending {
     /** Does not wait for a peer that is busy or not running: its user is there to decide. */
     public static Receipt send(SignedPayload payload, PeerOption peer, TokenOption token) {
         try {
-            return new TransactionSender(peer.client(token), Duration.ZERO).send(payload);
+            PeerClient client = peer.client(token);
+            requireRightDate(client);
+            return new TransactionSender(client, Duration.ZERO).send(payload);
         } catch (IOException e) {
             throw failure(e, peer);
         }
+    }
+
+    /** A validator that was off takes a transaction as a witness of its time, although it may have the same clock. */
+    public static void requireRightDate(PeerClient peer) {
+        Optional<Instant> unconfirmed;
+        try {
+            unconfirmed = peer.network().unconfirmedTime();
+        } catch (IOException reportedBySubmission) {
+            return;
+        }
+        unconfirmed.ifPresent(ofPeer -> {
+            LocalDate date = LocalDate.ofInstant(ofPeer, ZoneId.systemDefault());
+            boolean isSameDay = Duration.between(ofPeer, Instant.now()).abs().toDays() == 0;
+            if (!isSameDay || !Terminal.agrees("The network has been off for a while. Is today " + date + "?")) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "the peer takes today for " + date
+                                        + "; nothing was sent; correct the clock that is wrong, and restart the peer")
+                        .because("time-differs");
+            }
+        });
     }
 
     /** As {@link PeerOption#failure}, also for the exceptions of {@link TransactionSender}. */

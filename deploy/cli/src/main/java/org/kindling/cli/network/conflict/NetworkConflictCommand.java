@@ -13,6 +13,7 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.peer.shell.disk.store.LedgerSwap;
@@ -104,18 +105,24 @@ public final class NetworkConflictCommand implements Runnable {
         List<Refusal> refused = new ArrayList<>();
         if (isResending && ledgers.isConflict()) {
             PeerClient peer = PeerClient.of(data);
+            Sending.requireRightDate(peer);
             TransactionWords words = new TransactionWords(
                     ledgers.spec(), ledgers.there().names(), ledgers.here().names());
             for (Transaction open : ledgers.there().openOn(ledgers.here())) {
                 try {
                     peer.submit(open);
                     resent.add(open.id());
-                    long next = peer.account(open.sender().text(ledgers.spec().addressPrefix()))
-                            .nextNonce();
+                    String payer = open.sender().text(ledgers.spec().addressPrefix());
+                    long next = peer.account(payer).nextNonce();
                     if (next < open.body().nonce()) {
                         printer.message("warning: a transfer of " + words.label(open.sender())
-                                + " waits behind a transaction that only the other side has; its payer releases it with: kindling wallet cancel WALLET --nonce "
-                                + next + " --data " + ShellWord.of(data));
+                                + " waits behind a transaction that only the other side has; its payer releases it with: kindling wallet cancel WALLET --account "
+                                + payer + " --nonce "
+                                + next + " --data " + ShellWord.of(data)
+                                + (next + 1 < open.body().nonce()
+                                        ? ", and the same for each missing nonce below "
+                                                + open.body().nonce()
+                                        : ""));
                     }
                 } catch (ProblemException e) {
                     refused.add(new Refusal(

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -81,6 +82,8 @@ final class ApiIT {
         theInvitations();
         theManualPeers();
         theMining();
+        theConfirmations();
+        theConfirmations();
         theInstructions();
         theBans();
         theProposals();
@@ -257,6 +260,19 @@ final class ApiIT {
         assertThat(delete("/v1/peers/{endpoint}", "/v1/peers/nowhere").status()).isEqualTo(400);
         assertThat(peer.request("DELETE", "/v1/peers/127.0.0.1:9").send().status())
                 .isEqualTo(401);
+    }
+
+    private void theConfirmations() throws Exception {
+        assertThat(post("/v1/time", "/v1/time", "{\"time\": \"" + Instant.now() + "\"}")
+                        .status())
+                .isEqualTo(200);
+        assertThat(post("/v1/time", "/v1/time", "{\"time\": \"2001-01-01T00:00:00Z\"}")
+                        .status())
+                .isEqualTo(409);
+        assertThat(post("/v1/time", "/v1/time", "{\"time\": \"today\"}").status())
+                .isEqualTo(400);
+        assertThat(post("/v1/first-start", "/v1/first-start", "").json().getBoolean("wasAwaited"))
+                .isFalse();
     }
 
     private void theMining() throws Exception {

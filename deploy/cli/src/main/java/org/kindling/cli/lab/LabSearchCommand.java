@@ -72,7 +72,7 @@ final class LabSearchCommand implements Callable<Integer> {
             names = "--when-stalled",
             split = ",",
             defaultValue = "wait,leak,operators",
-            paramLabel = "RULE",
+            paramLabel = "WORD",
             description = "Stall rules (default: ${DEFAULT-VALUE}).")
     private List<String> stalls;
 

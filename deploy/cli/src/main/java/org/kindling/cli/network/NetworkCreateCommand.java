@@ -143,7 +143,8 @@ final class NetworkCreateCommand implements Runnable {
         NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
         NetworkSpec network = unit.applyTo(rules.applyTo(profile.applyTo(open, keys.admins())));
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
-        NewFile.writeAll(out, NetworkFiles.SPEC_FILE, directory -> keys.write(network, invite.trackers(), directory));
+        NewFile.writeAll(
+                out, NetworkFiles.SPEC_FILE, directory -> keys.write(network, invite.trackers(), directory, out));
         Optional<Capsule> invitation = invite.create(network, founder);
         print(network, keys, invitation.map(Capsule::text));
         invitation.flatMap(CapsuleAdvice::warning).ifPresent(printer::message);

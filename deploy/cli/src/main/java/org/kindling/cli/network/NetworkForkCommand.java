@@ -104,7 +104,7 @@ final class NetworkForkCommand implements Runnable {
         NetworkSpec fork = spec(taken, keys);
         NewFile.writeAll(out, NetworkFiles.SPEC_FILE, written -> {
             InheritanceFile.write(written, taken.transactions(fork));
-            keys.write(fork, List.of(), written);
+            keys.write(fork, List.of(), written, out);
         });
         print(
                 fork,

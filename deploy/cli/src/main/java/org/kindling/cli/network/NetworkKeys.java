@@ -18,10 +18,10 @@ import org.kindling.protocol.ledger.NetworkSpec;
 record NetworkKeys(KeyPair founder, List<KeyPair> validators, List<KeyPair> operators, List<KeyPair> admins) {
     static final String FOUNDER_FILE = "founder.wallet";
 
-    /** Writes the keys, the invitation for the founders' peers, and the spec. */
-    void write(NetworkSpec network, List<String> trackers, Path directory) {
+    /** Writes the keys, the invitation for the founders' peers, and the spec, to be moved to the destination. */
+    void write(NetworkSpec network, List<String> trackers, Path directory, Path destination) {
         WalletFile.create(directory.resolve(FOUNDER_FILE), founder);
-        StakeNetwork.writeKeys(directory, validators);
+        StakeNetwork.writeKeys(directory, destination, validators);
         for (int i = 0; i < operators.size(); i++) {
             WalletFile.create(StakeNetwork.operatorFile(directory, i + 1), operators.get(i));
         }

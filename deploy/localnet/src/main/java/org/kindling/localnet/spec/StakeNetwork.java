@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.Draft;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.protocol.crypto.KeyPair;
@@ -162,11 +163,18 @@ public final class StakeNetwork {
     }
 
     public static void writeKeys(Path directory, List<KeyPair> keys) {
+        writeKeys(directory, directory, keys);
+    }
+
+    /** @param destination to which the files will be moved; a key is marked as unused unless that name is taken there */
+    public static void writeKeys(Path directory, Path destination, List<KeyPair> keys) {
         for (int i = 0; i < keys.size(); i++) {
             Path wallet = keyFile(directory, i + 1);
             WalletFile.create(wallet, keys.get(i));
             try {
-                FirstStartMark.write(Production.signerRecordOf(wallet));
+                if (!Draft.isTaken(Production.signerRecordOf(keyFile(destination, i + 1)))) {
+                    FirstStartMark.write(Production.signerRecordOf(wallet));
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(
                         "cannot write '" + Production.signerRecordOf(wallet) + "': " + e.getMessage(), e);

@@ -108,18 +108,11 @@ final class Handlers {
                 peer.own, peer.settlement, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
         ownVotes = ownVotes(peer, recovered, nowMillis);
-        MemberLedger ledger =
-                new MemberLedger(spec, chain, finality, peer.rest, sync, peer.clock, peer.storage, ownVotes);
+        MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         walletUrls = new WalletUrls(out);
-        Admission admission = new Admission(
-                setup,
-                ledger,
-                carriers,
-                new ConflictEvidence(spec, chain, finality, sessions, out),
-                chain,
-                sessions,
-                out);
+        ConflictEvidence evidence = new ConflictEvidence(spec, chain, finality, sessions, out);
+        Admission admission = new Admission(setup, ledger, carriers, evidence, chain, sessions, out);
         members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);
         voters = new Voters(spec, chain, finality, presence, peer.stall);
@@ -128,8 +121,7 @@ final class Handlers {
         records = new RecordHandler(limits.discovery(), peer.announced, peer.secret, discovery, operations, out);
         receipts = new ReceiptHandler(peer.secret, sessions, discovery, peer.localAddress, records, operations, out);
         discoveryRequests = new DiscoveryRequestHandler(spec, sessions, discovery, peer.ownRecord, out);
-        LinkProtocols protocols = protocols(peer);
-        links = new LinkLifecycle(limits.links(), sessions, discovery, admission, members, peer.rules, protocols, out);
+        links = links(peer, admission);
         handshakes =
                 new HandshakeHandler(setup, links, admission, sessions, discovery, peer.ownRecord, chain, records, out);
 
@@ -147,6 +139,23 @@ final class Handlers {
         snapshotServer = new SnapshotServer(chain, finality, sessions, out);
         backfill = new Backfill(setup, chain, sync, gossip, sessions, links, operations, out);
         snapshotJoin = new SnapshotJoin(setup, chain, finality, sessions, importer, backfill, out);
+    }
+
+    private MemberLedger ledger(PeerComponents peer) {
+        return new MemberLedger(
+                peer.setup.spec(), peer.chain, peer.finality, peer.rest, peer.sync, peer.clock, peer.storage, ownVotes);
+    }
+
+    private LinkLifecycle links(PeerComponents peer, Admission admission) {
+        return new LinkLifecycle(
+                peer.setup.limits().links(),
+                peer.sessions,
+                peer.discovery,
+                admission,
+                members,
+                peer.rules,
+                protocols(peer),
+                peer.out);
     }
 
     private BlockProduction production(PeerComponents peer) {

@@ -133,8 +133,11 @@ final class PeerComponents {
         this.exits = new ValidatorExits(setup, recoveredState.lastSigned(), chain, finality);
     }
 
+    /** A proof of guilt may be known here alone, so only a peer that can include it expects a block for it. */
     private boolean hasMoreThanTransactions() {
-        return rules.due().isPresent() || !finality.guilt().isEmpty();
+        return rules.due().isPresent()
+                || !finality.guilt().isEmpty()
+                        && chain.votesInBlocks().mayPropose(setup.validator().publicKey());
     }
 
     private Producer producer(long nowMillis) {

@@ -17,6 +17,7 @@ import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
@@ -165,6 +166,13 @@ public final class Sync {
                 || peers.values().stream().allMatch(other -> other.isDistrustedAt(nowMillis));
     }
 
+    /** Without rest, the next block of a link leads to its branch anyway. */
+    private boolean hasHiddenBranch(SyncPeer syncPeer) {
+        return !chain.hasHeader(syncPeer.tip().block())
+                && syncPeer.headerTimeouts() == 0
+                && ActiveRules.of(chain.state()).rules().rests();
+    }
+
     private Optional<SyncPeer> mostPromising(BigInteger ourWork, long nowMillis) {
         SyncPeer best = null;
         for (SyncPeer syncPeer : peers.values()) {
@@ -174,8 +182,7 @@ public final class Sync {
             boolean isCandidate = !syncPeer.isHeadersRequestOpen()
                     && !syncPeer.hasSentAllHeaders()
                     && isCandidate(syncPeer, nowMillis)
-                    && (syncPeer.tip().work().compareTo(ourWork) > 0
-                            || !chain.hasHeader(syncPeer.tip().block()) && syncPeer.headerTimeouts() == 0);
+                    && (syncPeer.tip().work().compareTo(ourWork) > 0 || hasHiddenBranch(syncPeer));
             if (isCandidate && (best == null || MOST_PROMISING_FIRST.compare(syncPeer, best) < 0)) {
                 best = syncPeer;
             }

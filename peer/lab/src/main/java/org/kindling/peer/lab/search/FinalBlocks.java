@@ -101,18 +101,19 @@ final class FinalBlocks implements StepListener {
         if (fact instanceof VotingFact.Finalised finalised) {
             judge(step.peer(), finalised);
         } else if (fact instanceof Fact.TipChanged && club.founding().stall() == Voting.Stall.LEAK) {
-            noteLinks(step.peer());
+            club.machines().forEach(this::noteLinks);
             hasLeaked = hasLeaked
                     || view(step.peer()).turnout(ClubEvent.MACHINES_MAX).heaviest().stream()
                             .anyMatch(validator -> validator.weight() < validator.share() - LEAK_MIN);
-        } else if (fact instanceof VotingFact.Guilty guilty && !isForced && !hasDiverged) {
+        } else if (fact instanceof VotingFact.Guilty guilty && !isForced && !hasDiverged && !hasLostBlocks()) {
             club.fail(ClubProperty.ONE_HISTORY, club.machineOf(guilty.validator()) + " has signed contradicting votes");
         }
     }
 
     private void noteLinks(LabPeer machine) {
         for (LabPeer other : club.machines()) {
-            if (!club.reaches(machine, other)
+            if (!SmallClub.runs(machine)
+                    || !club.reaches(machine, other)
                     || !SmallClub.isLinked(machine, other)
                     || club.hasWrongClock(machine)
                     || club.hasWrongClock(other)) {

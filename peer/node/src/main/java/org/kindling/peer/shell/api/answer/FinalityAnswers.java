@@ -156,7 +156,7 @@ public final class FinalityAnswers {
                                                         + day(Instant.ofEpochMilli(
                                                                 view.head().timeMillis())) + " and this peer's date is "
                                                         + day(now)
-                                                        + ", so it signs nothing until another peer, a phone, a payment or its operator confirms that date"))
+                                                        + ", so it signs nothing until that date is confirmed: by another peer, a phone, its operator or, unless another clock has disagreed, a payment"))
                         .orElseGet(() -> "this peer is catching up, and learns which blocks are final above "
                                 + finality.lastHeight());
             case STALLED ->

@@ -219,7 +219,8 @@ final class WalletsIT {
             club.until(
                     "second",
                     "it votes",
-                    status -> status.at("/membership/countsAsValidator").asBoolean());
+                    status -> status.at("/validator/share").asDouble() > 0
+                            && status.at("/finality/votedLately").asDouble() == 1);
             String id = send(club, "--to", "Eve=1").out().strip();
             WalletLink link = link(club, "second");
             String lost = Wallet.open(directory.resolve("club/validator-1.wallet"))

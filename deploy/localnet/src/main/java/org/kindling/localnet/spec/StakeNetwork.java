@@ -166,7 +166,7 @@ public final class StakeNetwork {
         writeKeys(directory, directory, keys);
     }
 
-    /** @param destination to which the files will be moved; a key is marked as unused unless that name is taken there */
+    /** @param destination to which the files will be moved; a mark whose name is taken there is left out */
     public static void writeKeys(Path directory, Path destination, List<KeyPair> keys) {
         for (int i = 0; i < keys.size(); i++) {
             Path wallet = keyFile(directory, i + 1);

@@ -108,7 +108,8 @@ final class Submissions implements StepListener {
                 })
                 .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()
                         && (body.nonce() > next
-                                || (isExpired || !(body.payload() instanceof Payload.Transfer)) && view.delay(one.transaction()).isVoid()));
+                                || (isExpired || !(body.payload() instanceof Payload.Transfer))
+                                        && view.delay(one.transaction()).isVoid()));
     }
 
     private static String describe(Transaction transaction) {

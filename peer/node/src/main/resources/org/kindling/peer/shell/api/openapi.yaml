@@ -426,7 +426,6 @@ components:
         rivalExpiry: {type: integer, minimum: 0, description: "conflicting-transaction: its expiry"}
         missingNonce: {type: integer, minimum: 0, description: "nonce-gap: the nonce to send first"}
         whom: {type: string, description: "banned: the banned host"}
-        time: {type: string, format: date-time, description: "time-differs: the time of the peer"}
         until: {$ref: "#/components/schemas/Time"}
       additionalProperties: false
     Event:

@@ -37,8 +37,7 @@ public enum ApiError {
 
     TIME_DIFFERS(
             detail -> new Problem(409, "time-differs", "The peer has another date", detail),
-            "the time of this peer is %s; nothing was confirmed; if that is wrong, correct the clock of its machine and restart the peer",
-            "time"),
+            "the time of this peer is %s; nothing was confirmed; if that is wrong, correct the clock of its machine and restart the peer"),
     BANNED(
             detail -> new Problem(409, Fault.BANNED.slug(), "The operator has banned this host", detail),
             "%1$s is banned until %2$s; lift the ban first: kindling peers unban %1$s",

@@ -129,7 +129,7 @@ final class WalletPageIT {
         found("club.test");
         Phone anna = phone(ColorScheme.LIGHT).join(club.invitation("Anna", "member"));
         Map<String, byte[]> earlier = new HashMap<>();
-        intercept(anna, "**", (accounts, bytes) -> earlier.computeIfAbsent(accounts, first -> bytes));
+        intercept(anna, "**", (accounts, bytes) -> earlier.computeIfAbsent(withoutTime(accounts), first -> bytes));
         anna.page.reload();
         anna.sees("Verified");
         anna.page.unrouteAll();
@@ -140,7 +140,7 @@ final class WalletPageIT {
         List<BiFunction<String, byte[], byte[]>> lies = List.of(
                 (accounts, bytes) -> changed(bytes, Lies::balance),
                 (accounts, bytes) -> changed(bytes, Lies::validators),
-                (accounts, bytes) -> earlier.getOrDefault(accounts, bytes));
+                (accounts, bytes) -> earlier.getOrDefault(withoutTime(accounts), bytes));
         for (BiFunction<String, byte[], byte[]> lie : lies) {
             intercept(anna, "**", lie);
             anna.page.reload();
@@ -162,6 +162,11 @@ final class WalletPageIT {
         anna.page.reload();
         anna.sees("damaged or forged");
         assertThat(anna.line("altered payment").count()).isZero();
+    }
+
+    /** Each request for a proof ends with the time of the wallet. */
+    private static String withoutTime(String query) {
+        return query.replaceFirst("&time=[0-9]+", "");
     }
 
     @Test

@@ -9,8 +9,12 @@ public final class RetainedMemory {
 
     private RetainedMemory() {}
 
-    /** Bytes by which the heap is fuller while this is held. */
+    /**
+     * Bytes by which the heap is fuller while this is held. It is made twice: the first time also initialises classes,
+     * unless an earlier test in the same JVM has done that.
+     */
     public static long bytes(Supplier<?> maker) {
+        Reference.reachabilityFence(maker.get());
         long before = used();
         Object held = maker.get();
         try {

@@ -52,7 +52,11 @@ record Effects(Roster roster, Prediction prediction) {
         }
         if (prediction.role().isEmpty()) {
             openInvitation().ifPresent(lines::add);
-            if (roster.isPrivate() && prediction.before().isPresent()) {
+            boolean isCarried = prediction
+                    .presence()
+                    .flatMap(MemberAnswer.Presence::carrier)
+                    .isPresent();
+            if (roster.isPrivate() && prediction.before().isPresent() && !isCarried) {
                 lines.add(
                         "it can still find the addresses of members at trackers, until: kindling member renew-secret");
             }

@@ -174,6 +174,10 @@ final class MemberDecision {
         if (repeated.isPresent()) {
             return repeated.get();
         }
+        if (prediction.isStillLeaving() && waiting.needsFinality() && !isDryRun) {
+            printer.message("this was decided before, so nothing was signed; the validator is still needed");
+            return new Outcome(prediction, Optional.empty(), 0, /* isRepeated= */ true, Optional.empty());
+        }
         check(roster, prediction, content);
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
@@ -263,6 +267,9 @@ final class MemberDecision {
     /** Waits if asked to. The id is printed also if that fails, because the decision was submitted. */
     private void finish(Roster roster, Outcome outcome) {
         if (outcome.id().isEmpty()) {
+            if (outcome.isRepeated()) {
+                ValidatorChange.await(outcome.prediction().key(), /* isEntering= */ false, peer, waiting, printer);
+            }
             if (printer.isJson() || outcome.decision().isPresent()) {
                 printer.result(outcome.output(), outcome.decision().orElse(""));
             }

@@ -27,7 +27,9 @@ record Objections(Roster roster, Prediction prediction, String options) {
 
     /** The failure of a command, with the safe order. */
     CommandFailed refusal(String words) {
-        String remedy = known().map(this::remedy).orElse("");
+        String remedy = prediction.isStillLeaving()
+                ? "its votes are still needed, so keep its peer running; with --wait final this command waits for the end"
+                : known().map(this::remedy).orElse("");
         // Programs know this reason from the ledger, which refuses both.
         boolean isNoChange = prediction.is(Objection.ALREADY_REMOVED) || prediction.is(Objection.SAME_ROLE);
         return new CommandFailed(

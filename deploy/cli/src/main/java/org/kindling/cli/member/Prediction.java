@@ -151,6 +151,13 @@ record Prediction(PublicKey key, Optional<MemberRole> role, Answer<ForecastAnswe
                 || is(Objection.CARRIES_VALIDATOR);
     }
 
+    /** Whether an earlier decision has ended its appointment in the same way, and its votes are still needed. */
+    boolean isStillLeaving() {
+        return (is(Objection.ALREADY_REMOVED) || is(Objection.SAME_ROLE))
+                && role.filter(next -> next.includes(MemberRole.VALIDATOR)).isEmpty()
+                && presence().filter(MemberAnswer.Presence::countsAsValidator).isPresent();
+    }
+
     /** The name of the objection in the API; a later peer may have more than {@link Objection}. */
     Optional<String> objection() {
         return answer.value().objection();

@@ -50,9 +50,14 @@ public final class WaitTargetOption {
      * @return whether it has waited
      */
     public boolean thenUntil(String what, Duration least, Supplier<Optional<String>> missing) {
-        if (waitTarget instanceof WaitTarget.Final) {
+        if (needsFinality()) {
             waitOption.untilAfter(what, least, missing);
         }
+        return needsFinality();
+    }
+
+    /** Whether the command has {@code --wait final}. */
+    public boolean needsFinality() {
         return waitTarget instanceof WaitTarget.Final;
     }
 
@@ -77,7 +82,7 @@ public final class WaitTargetOption {
     /**
      * Returns when the transaction has reached the state, or at once without {@code --wait}.
      *
-     * <p>Fails if the transaction was dropped or its finality is in conflict, because it will never reach the state.
+     * <p>Fails if the transaction was dropped or its finality is in conflict, because waiting does not help then.
      *
      * @return the transaction as the API reports it then; empty without {@code --wait}
      */

@@ -280,7 +280,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
             return recovered.with(known.withoutTwin(), isComplete ? Signatures.ON_DISK : Signatures.ABANDONED);
         }
-        if (ahead.isEmpty() && !isBackup && known.equals(LastSigned.NOTHING) && !isKnownAsUnused(openDirectory)) {
+        if (ahead.isEmpty() && !isBackup && known.equals(LastSigned.NOTHING) && !isKnownAsUnused()) {
             return recovered.with(known, Signatures.UNKNOWN);
         }
         return ahead.map(record ->
@@ -288,15 +288,13 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                 .orElse(isBackup ? recovered.with(known, Signatures.MISSING) : recovered);
     }
 
-    /** A node key is as old as its directory, and a program that passes a key without a record vouches for it. */
-    private boolean isKnownAsUnused(OpenDirectory openDirectory) throws IOException {
+    /**
+     * A node key is as old as its directory, and a program that passes a key without a record vouches for it. The
+     * record of an earlier start of this peer shows nothing: that start may have had a copy of the key, too.
+     */
+    private boolean isKnownAsUnused() throws IOException {
         Optional<Path> file = options.production().signerRecord();
-        return file.isEmpty()
-                || FirstStartMark.isValid(file.get(), System.currentTimeMillis())
-                || signerRecord()
-                        .filter(record ->
-                                record.node().equals(openDirectory.node().hex()))
-                        .isPresent();
+        return file.isEmpty() || FirstStartMark.isValid(file.get(), System.currentTimeMillis());
     }
 
     private Optional<SignerFile> signerRecord() throws IOException {

@@ -89,8 +89,11 @@ public final class Finality {
         this.certified = lastFinal.orLater(justified);
         this.book = new VoteBook(rules, lastFinal.slot());
         Optional<Certificate> proof = saved.flatMap(LastFinal::proof);
-        this.certificate =
-                proof.filter(votes -> rules.makesFinal(votes.content())).orElse(null);
+        this.certificate = proof.filter(votes -> rules.makesFinal(votes.content()))
+                .or(() -> lastFinal.slot().isAfter(Slot.GENESIS)
+                        ? CertificateInBlocks.of(lastFinal, chain, rules)
+                        : Optional.empty())
+                .orElse(null);
         proof.ifPresent(book::learn);
         recoveredState.certificates().stream()
                 .filter(old -> old.content().target().slot().isAfter(justified.slot()))

@@ -441,6 +441,11 @@ public final class Chain {
         tree.find(id).ifPresent(tree::endSeek);
     }
 
+    /** Whether another branch is exactly as heavy as the best chain, so that only a further block decides. */
+    public boolean isTied() {
+        return tree.hasRival(applied.tip());
+    }
+
     /** Whether a branch of headers is heavier than the best chain. */
     public boolean isBehindBestHeader() {
         return tree.best().tip().isHeavierThan(applied.tip());

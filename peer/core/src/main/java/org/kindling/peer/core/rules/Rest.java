@@ -31,7 +31,7 @@ public final class Rest {
     private long nowMillis;
     private Slot quiet = Slot.GENESIS;
 
-    /** @param hasOtherWork whether the next block would include something that is not a transaction or a vote */
+    /** @param hasOtherWork whether the next block is needed for something that is not a transaction or a vote */
     public Rest(NetworkSpec spec, Chain chain, Mempool mempool, BooleanSupplier hasOtherWork, long nowMillis) {
         this.spec = spec;
         this.chain = chain;

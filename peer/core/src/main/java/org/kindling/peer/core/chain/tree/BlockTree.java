@@ -144,6 +144,12 @@ public final class BlockTree {
                 .reduce((older, newer) -> newer);
     }
 
+    /** Whether one of the latest headers ends another branch that is exactly as heavy as that of this block. */
+    public boolean hasRival(BlockNode tip) {
+        return latest.stream()
+                .anyMatch(node -> node.work().equals(tip.work()) && !node.equals(tip) && !node.isRefused());
+    }
+
     /**
      * Makes the heaviest branch through this block the best one until the block is applied, refused or forgotten, even
      * if that branch does not descend from the justified block. Rationale: validators have voted for the block, so it

@@ -120,15 +120,17 @@ public final class TrackerSecret implements OfferGuard {
     public List<PeerRecord> foundBehind(List<PeerRecord> named, long nowMillis) {
         List<PeerRecord> members = named.stream()
                 .filter(record ->
-                        latest().equals(inLedger()) && hasRole(record.content().key()))
+                        latest().equals(inLedger()) && counts(record.content().key()))
                 .filter(record -> !record.content().key().equals(setup.key().publicKey()))
                 .toList();
         members.forEach(record -> behind.renew(record.nodeId(), new Sighting(record.network(), nowMillis)));
         return members;
     }
 
-    private boolean hasRole(PublicKey key) {
-        return Members.status(chain.state()::account, key).role().isPresent();
+    /** The votes of a removed validator are needed until its removal is settled. */
+    private boolean counts(PublicKey key) {
+        return Members.status(chain.state()::account, key).role().isPresent()
+                || chain.votesInBlocks().mayVote(key);
     }
 
     @Override
@@ -161,7 +163,7 @@ public final class TrackerSecret implements OfferGuard {
     public boolean admits(Offer offer) {
         Offer.Content content = offer.content();
         return inLedger()
-                .map(renewed -> hasRole(content.key())
+                .map(renewed -> counts(content.key())
                         || renewed.offerNonce(content.nonce(), content.key(), content.to()) == content.nonce())
                 .orElse(true);
     }

@@ -184,7 +184,9 @@ final class CurrentPeerView implements PeerView {
             return 0;
         }
         Slot newest = spec().slotAt(head().timeMillis());
-        boolean isPaused = newest.isAfter(spec().slotAt(now.getAsLong()).plus(CLOCK_SLOTS_MAX));
+        // In milliseconds, because all times before genesis have the same slot.
+        boolean isPaused = spec().beginOf(newest) - now.getAsLong()
+                > CLOCK_SLOTS_MAX * spec().voting().slotMillis();
         return isPaused ? spec().beginOf(newest.plus(1)) : 0;
     }
 

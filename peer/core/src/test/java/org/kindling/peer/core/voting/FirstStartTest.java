@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.PeerFixture;
@@ -34,6 +35,15 @@ final class FirstStartTest {
         copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
 
         assertThat(signedWithin(20, copy)).isNotEmpty();
+    }
+
+    @Test
+    void aNetworkThatBeginsInTheFarFutureSaysSo() {
+        PeerFixture early = running(PeerFixture.inNewNetwork(spec(1)).restarted(-20 * LoneValidator.DAY));
+
+        assertThat(signedWithin(10, early)).isEmpty();
+        assertThat(early.peer.view().pausedUntilMillis()).isGreaterThan(spec(1).genesisTimeMillis());
+        assertThat(LoneValidator.advice(early)).containsExactly(Remedy.Kind.CORRECT_CLOCK, Remedy.Kind.FORK);
     }
 
     @Test

@@ -50,8 +50,10 @@ final class RemedyAnswers {
                 "last resort (" + exclusion(view, remedy) + "): this splits the network if they only sleep or"
                         + " are cut off, so ask their owners, and exclude only validators that are lost for good";
             case FORK ->
-                "if none of this is possible, continue in a new network with all final balances, names and keys:"
-                        + " kindling network fork NAME --out NAME";
+                view.head().height().isGenesis() && view.pausedUntilMillis() > 0
+                        ? "if the network was created or forked with a wrong clock, do that again with the right one"
+                        : "if none of this is possible, continue in a new network with all final balances, names and"
+                                + " keys: kindling network fork NAME --out NAME";
             case REJOIN ->
                 "make no payments; list what differs with 'kindling network conflict OTHER', where OTHER is a data"
                         + " directory or an export of the other side; agree which side goes on; run 'kindling network rejoin"

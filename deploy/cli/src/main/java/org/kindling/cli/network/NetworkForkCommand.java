@@ -172,6 +172,9 @@ final class NetworkForkCommand implements Runnable {
             case ADMIN_ROLE -> "the role of " + owner + " as an administrator";
             case VALIDATOR_ROLE -> "the role of " + owner + " as a validator";
             case REMOVAL -> "the removal of " + owner + ", which is no member, but can use a new invitation";
+            case REMOVAL_OF_SIGNER ->
+                "the lock-out of " + owner + ", which signs for the account of a member, and so can read the fork until"
+                        + " 'kindling wallet set-keys' replaces it there";
             case KEY_RECOVERY ->
                 "the unfinished recovery of the keys of " + owner + "; 'kindling member recover' starts it again";
             case STAKE -> "the stakes of " + owner + ", which return to its balance";
@@ -193,6 +196,10 @@ final class NetworkForkCommand implements Runnable {
         }
     }
 
+    private static Instant inSeconds(long millis) {
+        return Instant.ofEpochSecond(millis / 1_000);
+    }
+
     private void print(NetworkSpec fork, Result result) {
         if (result.blockTime().toEpochMilli() > fork.genesisTimeMillis() + CLOCK_TOLERANCE_MILLIS) {
             printer.message("the old ledger ends in the future, at " + result.blockTime()
@@ -204,8 +211,10 @@ final class NetworkForkCommand implements Runnable {
             return;
         }
         printer.line("network   " + name + "  " + result.id().hex());
+        printer.line("begins    " + inSeconds(fork.genesisTimeMillis()) + ", by the clock of this machine");
         printer.line(
-                "from      block " + result.height() + " of " + result.from().hex());
+                "from      block " + result.height() + " of " + result.from().hex() + ", made at "
+                        + inSeconds(result.blockTime().toEpochMilli()));
         printer.line("inherits  "
                 + (fork.unit().equals(Unit.PLAIN)
                         ? Count.of(result.units(), "unit")

@@ -43,6 +43,8 @@ public record Fork(
         VALIDATOR_ROLE,
         /** It stays no member, but an invitation can admit it again. */
         REMOVAL,
+        /** A removed key that signs for the account of a member reads a private fork, where it is merely unknown. */
+        REMOVAL_OF_SIGNER,
         /** Its account keeps the present signers. */
         KEY_RECOVERY,
         /** The units return to its balance. */

@@ -246,6 +246,11 @@ public final class ForkState {
             KeyTransactions.status(then::account, Address.of(key)).ifPresent(status -> {
                 keys.add(new Inheritance.Keys(key, status.keys()));
                 loseIf(status.recovery().isPresent(), Fork.Loss.KEY_RECOVERY, key);
+                if (Members.status(state::account, key).role().isPresent()) {
+                    for (PublicKey signer : status.keys().signers().keys()) {
+                        loseIf(Members.status(state::account, signer).isRemoved(), Fork.Loss.REMOVAL_OF_SIGNER, signer);
+                    }
+                }
             });
         }
 

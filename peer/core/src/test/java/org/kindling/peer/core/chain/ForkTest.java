@@ -248,6 +248,17 @@ class ForkTest {
     }
 
     @Test
+    void aRemovedKeyThatSignsForAMemberIsNamed() {
+        include(BEN, join(firstSpec, BEN));
+        include(ANNA, new PayloadV2.SetKeys(new AccountKeys(Signers.of(BEN.publicKey()), 0)));
+        MemberChange.Content content = new MemberChange.Content(firstSpec.id(), BEN.publicKey(), Optional.empty(), 0);
+        include(ADMIN, new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(ADMIN)))));
+
+        assertThat(after(0, followed(firstSpec, first)).leftBehind())
+                .containsEntry(Fork.Loss.REMOVAL_OF_SIGNER, List.of(BEN.publicKey()));
+    }
+
+    @Test
     void aRecoveryThatFellDueAfterTheLastBlockIsComplete() {
         recoverAnnasAccountForBenInADay();
 

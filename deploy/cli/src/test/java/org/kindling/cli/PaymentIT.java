@@ -175,7 +175,7 @@ final class PaymentIT {
             CommandOutput output = send(peer, "--wait", "final", "--timeout", "600");
 
             assertThat(output.exitCode()).as(output.err()).isEqualTo(ExitCode.FAILED.code());
-            assertThat(output.err()).contains("does not become final: it is conflict");
+            assertThat(output.err()).contains("may still count, so do not send it again: it is conflict");
         }
     }
 

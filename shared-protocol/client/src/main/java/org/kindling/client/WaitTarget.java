@@ -73,7 +73,8 @@ public sealed interface WaitTarget {
             throw new NotConfirmedException(
                     NotConfirmedException.Reason.CONFLICT,
                     transaction.id(),
-                    "does not become final: " + peer.finality().words());
+                    "is undecided and may still count, so do not send it again: "
+                            + peer.finality().words());
         }
         return isMetBy(transaction);
     }

@@ -119,10 +119,7 @@ public final class NetworkConflictCommand implements Runnable {
                                 + " waits behind a transaction that only the other side has; its payer releases it with: kindling wallet cancel WALLET --account "
                                 + payer + " --nonce "
                                 + next + " --data " + ShellWord.of(data)
-                                + (next + 1 < open.body().nonce()
-                                        ? ", and the same for each missing nonce below "
-                                                + open.body().nonce()
-                                        : ""));
+                                + "; then repeat this command");
                     }
                 } catch (ProblemException e) {
                     refused.add(new Refusal(

@@ -23,18 +23,21 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.membership.MemberRole;
 
 /**
  * Does what {@code status} and {@code doctor} advise: the first of {@link PeerView#remedies} whose condition holds.
  *
  * <p>It knows what people know, such as the date and which machines are gone for good. It cannot end an outage early,
- * and adds no link by hand, because peers that reach a tracker must find each other.
+ * and peers that reach a tracker must find each other without it, unless each side has renewed the secret.
  */
 final class ClubOperator {
 
     /** How long the same advice must stand before a step is taken that cannot be undone. */
     static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final int MEETING_SLOTS = 60;
 
     private final SmallClub club;
     private final MemberCommands commands;
@@ -78,7 +81,7 @@ final class ClubOperator {
     boolean retireRemoved() {
         for (LabPeer machine : club.running()) {
             PublicKey key = SmallClub.validatorOf(machine);
-            if (leaving.contains(machine) && mayStop(view(machine), key)) {
+            if (leaving.contains(machine) && (mayStop(view(machine), key) || isLockedOut(machine))) {
                 leaving.remove(machine);
                 retired.add(key);
                 club.count("validator-retired");
@@ -88,18 +91,56 @@ final class ClubOperator {
         return leaving.stream().noneMatch(SmallClub::runs);
     }
 
+    /** A removed machine that has missed a new secret is not contacted again, so only its owner can tell it. */
+    private boolean isLockedOut(LabPeer machine) {
+        return view(machine).links().isEmpty()
+                && club.running().stream()
+                        .anyMatch(other -> lacksSecretOf(machine, other)
+                                && !finals.contradict(machine, other)
+                                && isRemoved(view(other), SmallClub.validatorOf(machine)));
+    }
+
+    private static boolean lacksSecretOf(LabPeer machine, LabPeer other) {
+        return view(other)
+                .renewedSecret()
+                .filter(renewed -> SmallClub.blocksOf(view(machine)).stream()
+                        .flatMap(block -> block.transactions().stream())
+                        .noneMatch(transaction ->
+                                transaction.body().payload().equals(new PayloadV2.RenewSecret(renewed.secret()))))
+                .isPresent();
+    }
+
+    /** No tracker introduces two sides that have each renewed the secret (docs/conflicts.md). */
+    private void linkSidesWithOwnSecrets(LabPeer machine) {
+        for (LabPeer other : club.running()) {
+            if (lacksSecretOf(machine, other) && lacksSecretOf(other, machine)) {
+                club.count("linked-by-hand");
+                club.simulation()
+                        .instruct(machine, new Instruction.Befriend(other.plan().endpoint()));
+            }
+        }
+    }
+
+    /** For peers that have not met by themselves, although nothing has separated them for minutes. */
+    void linkByHand() {
+        if (!club.isLinked()) {
+            club.running().forEach(this::linkSidesWithOwnSecrets);
+        }
+    }
+
     private static boolean mayStop(PeerView view, PublicKey validator) {
-        return view.membership().refusal().isPresent()
-                || view.memberKey(validator).role().isEmpty()
-                        && view.exit(validator).stage() == PeerView.Exit.Stage.DONE
-                        && SmallClub.blocksOf(view).stream()
-                                .filter(block ->
-                                        !block.height().isAbove(view.finality().lastHeight()))
-                                .flatMap(block -> block.transactions().stream())
-                                .anyMatch(transaction -> transaction.body().payload()
-                                                instanceof Payload.ChangeMember decision
-                                        && decision.change().content().member().equals(validator)
-                                        && decision.change().content().role().isEmpty());
+        return view.membership().refusal().isPresent() || isRemoved(view, validator);
+    }
+
+    private static boolean isRemoved(PeerView view, PublicKey validator) {
+        return view.memberKey(validator).role().isEmpty()
+                && view.exit(validator).stage() == PeerView.Exit.Stage.DONE
+                && SmallClub.blocksOf(view).stream()
+                        .filter(block -> !block.height().isAbove(view.finality().lastHeight()))
+                        .flatMap(block -> block.transactions().stream())
+                        .anyMatch(transaction -> transaction.body().payload() instanceof Payload.ChangeMember decision
+                                && decision.change().content().member().equals(validator)
+                                && decision.change().content().role().isEmpty());
     }
 
     private static String adviceAt(LabPeer machine) {
@@ -265,9 +306,35 @@ final class ClubOperator {
         Checkpoint last = view(kept).finalInBlocks();
         club.note(others + " rejoin " + kept);
         club.machines().forEach(club::stop);
-        others.forEach(machine -> machine.disk().replaceLedger(blocks, last));
+        others.get(0).disk().replaceLedger(blocks, last);
+        expectShownConflict(others);
+        others.stream().skip(1).forEach(machine -> machine.disk().replaceLedger(blocks, last));
         club.heal();
         return Outcome.DONE;
+    }
+
+    /** Only the first of these machines has rejoined, and the other side is off. */
+    private void expectShownConflict(List<LabPeer> side) {
+        if (side.size() == 1) {
+            return;
+        }
+        LabPeer first = side.get(0);
+        side.forEach(club::start);
+        club.count("half-rejoined");
+        club.await(
+                () -> side.stream()
+                        .skip(1)
+                        .allMatch(rest -> view(rest).finality().hasConflict()),
+                MEETING_SLOTS);
+        side.stream()
+                .filter(rest -> finals.contradict(first, rest)
+                        && SmallClub.isLinked(first, rest)
+                        && view(first).finality().hasConflict()
+                        && !view(rest).finality().hasConflict())
+                .forEach(rest -> club.fail(
+                        ClubProperty.CONFLICT_REPORTED,
+                        rest + " does not report its conflict with " + first + ", which has rejoined"));
+        side.forEach(club::stop);
     }
 
     private List<LabPeer> opponentsOf(LabPeer machine) {

@@ -333,6 +333,9 @@ final class HistoryRun {
             if (!operator.followAdvice()) {
                 correctUnnoticedClocks();
             }
+            if (round == ROUNDS / 2) {
+                operator.linkByHand();
+            }
         }
         if (!operator.hasForked()) {
             finals.unreported()

@@ -55,6 +55,12 @@ final class SmallClubsStory {
             copied keys start no second history           | 1 | WAIT      | off restore          | remedy-take-over
             replaced keys and removed signers do not read | 1 | WAIT      | change-key expel     | former-reader
             a member that missed a secret returns         | 1 | WAIT      | off renew-secret off | genuine-proof
+            so does a removed validator that still counts | 2 | WAIT | off renew-secret remove:1 off | validator-retired
+            a removed member that missed it stays out | 1 | WAIT | off renew-secret remove:1 off | validator-retired
+            sides with their own secrets need an address | 2 | LEAK | split renew-secret:2 renew-secret off | linked-by-hand
+            a rejoined peer shows the conflict to its side | 4 | WAIT | split exclude | half-rejoined
+            a rest does not begin on two equal heads | 4 | WAIT | sleep renew-secret sleep | genuine-proof
+            nor on equally heavy branches of two lengths | 4 | WAIT | rename sleep pay | genuine-proof
             links work when the founder is alone again    | 1 | WAIT      | appoint pay demote   | genuine-proof
             """)
     void aFixedSequenceKeepsAllProperties(

@@ -14,7 +14,11 @@ public final class RetainedMemory {
      * unless an earlier test in the same JVM has done that.
      */
     public static long bytes(Supplier<?> maker) {
-        Reference.reachabilityFence(maker.get());
+        measure(maker);
+        return measure(maker);
+    }
+
+    private static long measure(Supplier<?> maker) {
         long before = used();
         Object held = maker.get();
         try {

@@ -31,6 +31,7 @@ import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.Vote;
 
 /**
  * The disk of one simulated peer. It survives crashes of the peer, and a crash may lose writes that were not synced.
@@ -199,6 +200,12 @@ public final class LabDisk implements Archive {
         recorded = LastSigned.NOTHING;
         withoutSignature = Signatures.UNKNOWN;
         takeOverAt = 0;
+    }
+
+    /** Whether a block that survives a crash contains this vote. */
+    public boolean hasInBlock(Vote vote) {
+        return synced.blocks.values().stream()
+                .anyMatch(block -> block.votes().cast().contains(vote));
     }
 
     /** Lets the next start have {@code --take-over}. */

@@ -11,6 +11,7 @@ import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NodeId;
@@ -23,6 +24,7 @@ import org.kindling.protocol.ledger.Vote;
 final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     private final NodeId node;
     private final PeerPlan plan;
+    private final LabDisk disk;
     private final FrozenChain frozen;
     private final Map<Token, List<StoredEntry>> writing = new HashMap<>();
     private final Set<Hash> blocksOnDisk = new HashSet<>();
@@ -34,11 +36,11 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     private long sequenceOnDisk;
     private LastSigned signedOnDisk;
 
-    /** @param frozen old blocks on the peer's disk */
-    OwnStatements(NodeId node, PeerPlan plan, RecoveredState recoveredState, FrozenChain frozen) {
+    OwnStatements(NodeId node, PeerPlan plan, RecoveredState recoveredState, LabDisk disk) {
         this.node = node;
         this.plan = plan;
-        this.frozen = frozen;
+        this.disk = disk;
+        this.frozen = disk.frozen();
         this.sequenceOnDisk = recoveredState.recordSequence();
         this.signedOnDisk = recoveredState.lastSigned();
         recoveredState.certificates().forEach(certificate -> certificate.votes().forEach(this::received));
@@ -175,6 +177,11 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
         return isOwn(vote) && !votesReceived.contains(vote) && !signedOnDisk.covers(vote.content())
                 ? Optional.of("sends its " + vote + " before its signature is recorded on disk")
                 : Optional.empty();
+    }
+
+    /** A peer assembles a certificate from its stored blocks, too, whose votes may be those of an earlier disk. */
+    Optional<String> tooEarlyInCertificate(Vote vote) {
+        return tooEarly(vote).filter(violation -> !disk.hasInBlock(vote));
     }
 
     Optional<String> tooEarly(PeerRecord record) {

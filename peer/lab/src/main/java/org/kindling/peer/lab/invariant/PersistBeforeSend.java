@@ -34,12 +34,7 @@ final class PersistBeforeSend implements Invariant {
     @Override
     public void started(LabPeer peer) {
         statements.put(
-                peer,
-                new OwnStatements(
-                        peer.node(),
-                        peer.plan(),
-                        peer.disk().recoveredState(),
-                        peer.disk().frozen()));
+                peer, new OwnStatements(peer.node(), peer.plan(), peer.disk().recoveredState(), peer.disk()));
     }
 
     @Override
@@ -105,7 +100,7 @@ final class PersistBeforeSend implements Invariant {
             case GET_HEADERS -> first(((Message.GetHeaders) message).locator(), own::tooEarly);
             case COMPACT_BLOCK -> own.tooEarly(((Message.CompactBlock) message).header());
             case VOTES -> first(((Message.Votes) message).votes(), own::tooEarly);
-            case FINAL -> first(((Message.Final) message).certificate().votes(), own::tooEarly);
+            case FINAL -> first(((Message.Final) message).certificate().votes(), own::tooEarlyInCertificate);
             case HEADERS -> first(((Message.Headers) message).headers(), own::tooEarly);
             case FULL_BLOCK ->
                 own.tooEarly(((Message.FullBlock) message).block().header());

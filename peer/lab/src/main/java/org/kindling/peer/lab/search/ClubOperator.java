@@ -306,18 +306,18 @@ final class ClubOperator {
         Checkpoint last = view(kept).finalInBlocks();
         club.note(others + " rejoin " + kept);
         club.machines().forEach(club::stop);
-        others.get(0).disk().replaceLedger(blocks, last);
-        expectShownConflict(others);
-        others.stream().skip(1).forEach(machine -> machine.disk().replaceLedger(blocks, last));
+        for (LabPeer machine : others) {
+            machine.disk().replaceLedger(blocks, last);
+            if (others.size() > 1 && machine.equals(others.get(0))) {
+                expectShownConflict(others);
+            }
+        }
         club.heal();
         return Outcome.DONE;
     }
 
     /** Only the first of these machines has rejoined, and the other side is off. */
     private void expectShownConflict(List<LabPeer> side) {
-        if (side.size() == 1) {
-            return;
-        }
         LabPeer first = side.get(0);
         side.forEach(club::start);
         club.count("half-rejoined");

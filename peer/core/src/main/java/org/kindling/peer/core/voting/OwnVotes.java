@@ -112,10 +112,10 @@ public final class OwnVotes {
             out.report(new VotingFact.TwinHeard(
                     validator.publicKey(), vote.target().slot()));
         }
-        // A record on a disk without blocks would pass for a complete history at the next start.
+        // A record would pass for a complete history at the next start, also if only later blocks appoint the key.
         if (origin == SigningGuard.Origin.DOPPELGANGER
                         && !(isHistoryMissing() && chain.height().isGenesis())
-                || origin == SigningGuard.Origin.FORGOTTEN && !isHistoryMissing()) {
+                || origin == SigningGuard.Origin.FORGOTTEN && history.isComplete()) {
             persistSigned();
         }
     }

@@ -122,6 +122,11 @@ public final class SigningHistory {
         return isComplete ? start : start.plus(spec.voting().checkpointSlots());
     }
 
+    /** False also for a key that is no validator by the blocks that this peer has so far. */
+    boolean isComplete() {
+        return isComplete;
+    }
+
     /** Whether this key may vote and must not sign yet. */
     boolean isMissing() {
         return !isComplete && voters().contains(self);

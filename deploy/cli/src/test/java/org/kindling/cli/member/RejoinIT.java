@@ -90,6 +90,10 @@ final class RejoinIT {
         Patience.until(
                 "it is final", () -> !run(left, "network", "conflict").out().contains("300 EUR"));
         assertThat(run(left, "network", "conflict").out()).contains("the payer pays again");
+        assertThat(run(left, "network", "conflict", club.path(left + "/abandoned-1"))
+                        .out())
+                .contains("the payer pays again")
+                .doesNotContain("network rejoin");
         pay(left, "Anna=20");
         assertThat(run(left, "network", "conflict").out()).contains("repeated").doesNotContain("the payer pays again");
         assertThat(Club.json(run(left, "network", "conflict", "--resend", "--json"))

@@ -88,7 +88,7 @@ public final class NetworkConflictCommand implements Runnable {
             LedgerFailures.requireOther(other);
             printer.message("reading both ledgers");
             Result result = result(LedgerComparison.of(data, other), data);
-            print(result, data, other);
+            print(result, data, other, new LedgerSwap(data).isSetAside(other));
             if (!result.refused().isEmpty()) {
                 throw new CommandFailed(
                         ExitCode.REFUSED,
@@ -143,7 +143,7 @@ public final class NetworkConflictCommand implements Runnable {
                 refused);
     }
 
-    private void print(Result result, Path data, Path other) {
+    private void print(Result result, Path data, Path other, boolean isAbandoned) {
         if (printer.isJson()) {
             printer.json(result);
             return;
@@ -160,7 +160,7 @@ public final class NetworkConflictCommand implements Runnable {
             result.refused().forEach(refusal -> printer.line("refused: " + refusal.words()));
             printer.line("sent " + Count.of(result.resent().size(), "transfer")
                     + " again; each leaves the list once it is final: " + command);
-        } else if (named == null) {
+        } else if (isAbandoned) {
             there.print(other, printer);
             there.printAdvice(command + " --resend", printer);
         } else {

@@ -97,6 +97,7 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
     /** What to do about these transactions once their side is abandoned. */
     void printAdvice(String resend, Printer printer) {
         printer.line("");
+        printer.line("This holds only if 'kindling status' says that the peer has caught up.");
         transactions.stream()
                 .filter(line -> line.to().isPresent())
                 .map(Line::fate)
@@ -115,7 +116,7 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
             case OPEN -> "open       do not pay again; this sends the original, which counts only once: " + resend;
             case REPEATED -> "repeated   do not pay again: the payer has sent the same amount to the same account here";
             case DUPLICATE ->
-                "duplicate  repeated, but the original is still valid; the payer ends that with: kindling wallet cancel WALLET --nonce NONCE";
+                "duplicate  repeated, but the original is still valid; unless both are meant, the payer runs: kindling wallet cancel WALLET --nonce NONCE";
         };
     }
 }

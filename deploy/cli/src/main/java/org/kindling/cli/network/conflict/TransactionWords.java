@@ -74,7 +74,7 @@ final class TransactionWords implements Payload.Cases<String> {
 
     @Override
     public String notarisation(Payload.Notarisation payload) {
-        return "notarises " + payload.document().hex();
+        return "notarises " + payload.document().hex() + ", or cancels the transaction with that id";
     }
 
     @Override

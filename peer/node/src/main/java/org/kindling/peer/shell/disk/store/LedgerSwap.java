@@ -39,6 +39,13 @@ public record LedgerSwap(Path data) {
         return Optional.of(latestNumber()).filter(number -> number > 0).map(this::aside);
     }
 
+    /** Whether this is one of the ledgers that were set aside. */
+    public boolean isSetAside(Path ledger) throws IOException {
+        Path real = ledger.toRealPath();
+        return ASIDE.matcher(String.valueOf(real.getFileName())).matches()
+                && data.toRealPath().equals(real.getParent());
+    }
+
     /** @param source a closed data directory on the same disk, whose ledger and spec are taken away */
     public void replaceWith(Path source) throws IOException {
         decide(source);

@@ -39,9 +39,9 @@ final class LostDiskIT {
         try (Kindling confirmed = validator("b", "--take-over")) {
             confirmed.ready();
         }
-        try (Kindling restarted = validator("b")) {
-            restarted.ready();
-        }
+        assertThat(validator("b").end().err())
+                .as("a take-over that was broken off before it signed")
+                .contains("has voted with this key", "--take-over");
     }
 
     private Kindling validator(String data, String... more) throws Exception {

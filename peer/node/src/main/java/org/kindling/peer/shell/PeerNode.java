@@ -456,6 +456,8 @@ public final class PeerNode implements PeerAccess {
             LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         } else if (fact instanceof VotingFact.HistoryMissing history && history.isMissing()) {
             LOG.warn("{} {}", node.shortHex(), Production.HISTORY_MISSING);
+        } else if (fact instanceof VotingFact.HistoryMissing) {
+            signerRecorder.ifPresent(SignerRecorder::update);
         } else if (fact instanceof MemberFact.NotAdmitted) {
             NoMember.of(loop.view()).ifPresent(refused -> LOG.warn("{} {}", node.shortHex(), refused.text()));
         }

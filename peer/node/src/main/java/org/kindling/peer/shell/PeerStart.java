@@ -307,8 +307,12 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         options.capsule().map(Capsule::trackers).orElse(List.of()).stream()
                 .filter(url -> !trackers.contains(url))
                 .forEach(trackers::add);
-        Optional<TrustFile.Trust> trust =
-                new TrustFile(options.directory(), openDirectory.reports()).of(options.capsule());
+        TrustFile trustFile = new TrustFile(options.directory(), openDirectory.reports());
+        if (options.production().isTakingOver()) {
+            // The operator gives up the blocks that no peer has, and an earlier capsule may name one of them.
+            trustFile.delete();
+        }
+        Optional<TrustFile.Trust> trust = trustFile.of(options.capsule());
         return new PeerSetup(
                 openDirectory.spec(),
                 openDirectory.key(),

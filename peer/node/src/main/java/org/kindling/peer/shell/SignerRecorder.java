@@ -42,7 +42,7 @@ final class SignerRecorder {
         this.file = file;
         this.directory = directory.toAbsolutePath();
         this.peer = peer;
-        this.timer = vertx.setPeriodic(INTERVAL_MILLIS, fired -> update(false));
+        this.timer = vertx.setPeriodic(INTERVAL_MILLIS, fired -> update());
     }
 
     /** Starts to record the signatures of this peer; empty if its options name no file. */
@@ -50,15 +50,14 @@ final class SignerRecorder {
         Optional<SignerRecorder> recorder = options.production()
                 .signerRecord()
                 .map(file -> new SignerRecorder(facilities, file, options.directory(), peer));
-        recorder.ifPresent(started -> started.update(options.production().isTakingOver()));
+        recorder.ifPresent(SignerRecorder::update);
         return recorder;
     }
 
-    /** @param isClaiming whether to replace a signing history that this peer does not know */
-    private void update(boolean isClaiming) {
+    /** Keeps a record that this peer does not know, also during a take-over, which its operator may break off. */
+    void update() {
         PeerView.OwnValidator own = peer.ownValidator();
-        boolean isKnown = isClaiming || own.historyWait() == HistoryWait.NONE;
-        if (!isKnown || own.signed().equals(recorded)) {
+        if (own.historyWait() != HistoryWait.NONE || own.signed().equals(recorded)) {
             return;
         }
         recorded = own.signed();
@@ -87,7 +86,7 @@ final class SignerRecorder {
     /** Records the latest signatures. */
     Future<Void> stop() {
         cancel();
-        update(false);
+        update();
         return writing;
     }
 

@@ -45,6 +45,11 @@ public final class TrustFile {
         return named.or(() -> kept);
     }
 
+    /** Forgets what earlier capsules have said. */
+    public void delete() throws IOException {
+        file.delete();
+    }
+
     private static byte[] encode(Trust trust) {
         ByteBuffer out = ByteBuffer.allocate(BYTES)
                 .putLong(trust.vouched().height().value())

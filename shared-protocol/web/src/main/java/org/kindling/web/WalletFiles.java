@@ -21,8 +21,8 @@ public final class WalletFiles {
             "addresses bytes client codec curve errors index keys members messages outbox peers proofs schema text"
                     + " validators words";
     private static final String WALLET =
-            "cosign decisions deeds documents dom home main more navigation pay receive recovery retry sharing "
-                    + "start storage treasurer wallet";
+            "cosign database decisions deeds documents dom home main migration more navigation pay receive recovery "
+                    + "retry sharing start storage tabs treasurer wallet";
 
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(

@@ -1,29 +1,44 @@
-// Transactions that are not final yet. Each is signed once and stored before it is sent, so none is made twice.
+// Transactions that are not final yet. Each is stored before it is sent, and gets another nonce only once another
+// transaction is final with its first one. So none is made twice; see docs/decisions/0033.
 import {addressOf} from './addresses.js';
-import {base64, fromBase64, fromHex, hex, random} from './bytes.js';
-import {accountIn} from './client.js';
+import {base64, equal, fromBase64, fromHex, hex, random} from './bytes.js';
+import {TRANSACTIONS_MAX, accountIn} from './client.js';
 import {decode, encode} from './codec.js';
 import {KindlingError} from './errors.js';
 import {missingSignatures, signed, transactionId} from './messages.js';
 import {isRefusal} from './peers.js';
 
 /** @typedef {import('./codec.js').Message} Message */
+/** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
+/** @typedef {(transaction: ProvenTransaction) => unknown} OnFinal */
 /**
  * @typedef {object} Entry plain JSON
- * @property {string} ticket names it before it has an id
+ * @property {string} ticket names it, whatever id it gets
  * @property {string} sender the first key of the account, in hex
  * @property {string} transaction in Base64; it has only the payload until it is signed
  * @property {number} timeMillis when it was added
  * @property {'waiting' | 'pending' | 'refused' | 'expired' | 'unproven'} state `unproven`: the account has used its
- *     nonce, but no peer proves that this transaction did
+ *     nonce, but no peer proves which transaction did; `expired`: it was not made, and never will be
  * @property {string} [id] once it is signed
  * @property {number} [sentMillis] when a peer last accepted it
  * @property {string} [reason] of a refusal, by the word of the peers
+ * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
+ * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
+ * @property {boolean} [isVoid] whether a refused one can no longer take effect
+ * @property {boolean} [isHidden] see {@link Outbox#hide}
  */
-/** @typedef {{read: () => Entry[], write: (entries: Entry[]) => void}} Store durable and synchronous */
+/** @typedef {{read: () => Entry[], write: (entries: Entry[]) => void}} Store durable and synchronous; for one outbox */
+/**
+ * @typedef {object} SharedStore for several outboxes at a time, as in the tabs of a browser
+ * @property {() => Entry[]} read may lack the latest changes of the others
+ * @property {(change: (entries: Entry[]) => Entry[]) => Promise<void>} update one atomic and durable transaction
+ */
 
 const RESEND_MILLIS = 10_000;
 const TIME_MIN = 1e12;
+const HISTORY_PAGES_MAX = 32;
+/** Refusals that say nothing against the payload. */
+const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
 
 /** @type {(entry: Entry) => Message} */
 export const transactionOf = entry => decode('Transaction', fromBase64(entry.transaction));
@@ -31,12 +46,41 @@ export const transactionOf = entry => decode('Transaction', fromBase64(entry.tra
 /** @param {Entry} entry */
 export const isOpen = entry => entry.state === 'waiting' || entry.state === 'pending';
 
+/** @param {Entry} entry */
+const isSettled = entry => entry.state === 'expired' || Boolean(entry.isVoid);
+
+/** @type {(entry: Entry) => number} */
+const nonceOf = entry => transactionOf(entry).body.nonce;
+
+/** The payload of a body, as {@link Entry} has it before it is signed. @param {Message} body */
+function unsigned(body) {
+  const drafted = {network: undefined, branch: 0, sender: undefined, nonce: 0, fee: 0, expiry: 0, signers: undefined};
+  return base64(encode('Transaction', {body: {...body, ...drafted}}));
+}
+
+/** @type {(entry: Entry, body: Message) => boolean} */
+const hasPayloadOf = (entry, body) => unsigned(transactionOf(entry).body) === unsigned(body);
+
+/** @type {(sender: Uint8Array, transaction: string) => Entry} */
+const newEntry = (sender, transaction) => ({
+  ticket: hex(random(8)),
+  sender: hex(sender),
+  transaction,
+  timeMillis: Date.now(),
+  state: 'waiting'
+});
+
+/** With a {@link Store}, a change is stored when its method returns; with a {@link SharedStore}, await it. */
 export class Outbox {
   #client;
   #key;
   #store;
 
-  /** @param {import('./client.js').Client} client @param {import('./keys.js').Key} key @param {Store} store */
+  /**
+   * @param {import('./client.js').Client} client
+   * @param {import('./keys.js').Key} key
+   * @param {Store | SharedStore} store
+   */
   constructor(client, key, store) {
     this.#client = client;
     this.#key = key;
@@ -44,100 +88,163 @@ export class Outbox {
   }
 
   /**
-   * Stores a payload; needs no connection.
+   * Stores a payload; needs no connection. If it repeats a refused or unproven one that may still take effect, it takes
+   * the place and the nonce of that one, so that only one of them counts.
    * @param {Message} payload
    * @param {Uint8Array} [sender] the first key of the account
+   * @param {string} [ticket] nothing is added while an entry has this one
    */
-  add(payload, sender = this.#key.publicKey) {
-    this.#append({sender: hex(sender), transaction: base64(encode('Transaction', {body: payload}))});
+  add(payload, sender = this.#key.publicKey, ticket = undefined) {
+    const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket})};
+    /** @param {Entry} entry */
+    const isRepeated = entry =>
+      entry.id && !isOpen(entry) && !isSettled(entry) && entry.sender === added.sender && hasPayloadOf(entry, payload);
+    return this.#change(entries => {
+      if (entries.some(entry => entry.ticket === added.ticket)) return entries;
+      const earlier = this.#client.charter.rules.voting && entries.find(isRepeated);
+      return [
+        ...entries.filter(entry => entry !== earlier),
+        {...added, ...(earlier && {sharedNonce: nonceOf(earlier)})}
+      ];
+    });
   }
 
   /** @param {Message} transaction with all its signatures */
   addSigned(transaction) {
     const id = hex(transactionId(transaction.body));
-    if (this.#store.read().some(entry => entry.id === id && isOpen(entry))) return;
-    this.#append({id, sender: hex(transaction.body.sender), transaction: base64(encode('Transaction', transaction))});
-  }
-
-  /** @param {Pick<Entry, 'sender' | 'transaction' | 'id'>} entry */
-  #append(entry) {
-    this.#store.write([
-      ...this.#store.read(),
-      {...entry, ticket: hex(random(8)), timeMillis: Date.now(), state: 'waiting'}
-    ]);
+    const added = {...newEntry(transaction.body.sender, base64(encode('Transaction', transaction))), id};
+    return this.#change(entries =>
+      entries.some(entry => entry.id === id && isOpen(entry)) ? entries : [...entries, added]
+    );
   }
 
   /** @param {string} ticket of an entry that has failed or is not signed yet; any other stays */
   discard(ticket) {
-    this.#store.write(this.#store.read().filter(entry => entry.ticket !== ticket || (entry.id && isOpen(entry))));
+    return this.#change(entries => entries.filter(entry => entry.ticket !== ticket || (entry.id && isOpen(entry))));
+  }
+
+  /**
+   * As {@link Outbox#discard}, but a refused entry stays, with `isHidden`, for as long as it may take effect.
+   * @param {string} ticket
+   */
+  hide(ticket) {
+    return this.#change(entries =>
+      entries.flatMap(entry => {
+        if (entry.ticket !== ticket || (entry.id && isOpen(entry))) return [entry];
+        return entry.state === 'refused' && !entry.isVoid ? [{...entry, isHidden: true}] : [];
+      })
+    );
   }
 
   /**
    * Sends what waits, in order, and removes what is final. Fails if no peer can be used; nothing is lost then.
-   * @param {(transaction: import('./proofs.js').ProvenTransaction) => void} [onFinal] called before the removal
+   * @param {OnFinal} [onFinal] awaited before the removal, so a crash or a second outbox can repeat the call
    */
   async flush(onFinal) {
-    for (const {ticket} of this.#store.read().filter(entry => entry.state !== 'expired')) {
+    for (const {ticket} of this.#store.read()) {
       const entry = this.#find(ticket);
-      if (!entry) continue;
-      const address = addressOf(fromHex(entry.sender));
-      const proven = await this.#client.prove([address], entry.id ? [entry.id] : []);
-      const {nonce} = accountIn(proven, address);
-      const {body} = transactionOf(entry);
-      const now = body.expiry >= TIME_MIN ? proven.timeMillis : proven.header.height;
-      if (proven.transactions.length) {
-        onFinal?.(proven.transactions[0]);
-        this.#store.write(this.#store.read().filter(other => other.ticket !== ticket));
-      } else if (!entry.id) {
-        await this.#sign(entry, nonce);
-      } else if (entry.state === 'refused') {
-        continue;
-      } else if (nonce > body.nonce) {
-        this.#update(ticket, {state: 'unproven'});
-        this.#client.peers.leave(this.#client.peers.all[0]);
-      } else if (now > body.expiry) {
-        this.#update(ticket, {state: 'expired'});
-      } else if (Date.now() > (entry.sentMillis ?? 0) + RESEND_MILLIS) {
-        // The peer that accepted it may not have passed it on.
-        if (entry.sentMillis) this.#client.peers.leave(this.#client.peers.all[0]);
-        await this.#send(entry);
-      }
+      if (entry?.id && !isSettled(entry)) await this.#follow(entry, onFinal);
+      const next = this.#find(ticket);
+      if (next && !next.id && isOpen(next)) await this.#sign(next);
+    }
+  }
+
+  /** @type {(entry: Entry, onFinal?: OnFinal) => Promise<void>} */
+  async #follow(entry, onFinal) {
+    const {body} = transactionOf(entry);
+    const address = addressOf(body.sender);
+    const proven = await this.#client.prove([address], [String(entry.id)]);
+    const isUsed = accountIn(proven, address).nonce > body.nonce;
+    const isPast = (body.expiry >= TIME_MIN ? proven.timeMillis : proven.header.height) > body.expiry;
+    // A peer can leave a transaction out of a proof, so only another one with its nonce shows that it is not final.
+    const final = proven.transactions[0] ?? (isUsed && proven.isFinal ? await this.#finalWithNonce(body) : undefined);
+    const isSame = final && hasPayloadOf(entry, final.body);
+    if (final && (final.id === entry.id || (isSame && entry.sharedNonce !== undefined))) {
+      await onFinal?.(final);
+      await this.#replace(entry, () => undefined);
+    } else if (final) {
+      await this.#replace(entry, now => displaced(now, isSame));
+    } else if (entry.state === 'refused') {
+      if (isPast) await this.#replace(entry, now => failed(now));
+      else if (isUsed) this.#leavePeer();
+    } else if (isUsed) {
+      await this.#replace(entry, now => (isOpen(now) ? {...now, state: 'unproven'} : now));
+      this.#leavePeer();
+    } else if (isPast) {
+      await this.#replace(entry, now => failed(now));
+    } else if (Date.now() > (entry.sentMillis ?? 0) + RESEND_MILLIS) {
+      // The peer that accepted it may not have passed it on.
+      if (entry.sentMillis) this.#leavePeer();
+      await this.#send(entry);
     }
   }
 
   /**
-   * Takes the lowest free nonce. So a payment that is repeated after a false refusal competes with the first one.
-   * @param {Entry} entry
-   * @param {number} finalNonce
+   * The proven transaction with the sender and the nonce of a body. The history of a peer only says where to look.
+   * @param {Message} body
    */
-  async #sign(entry, finalNonce) {
-    const body = await this.#client.draft(transactionOf(entry).body, fromHex(entry.sender));
-    // Another tab may have signed or discarded it meanwhile.
-    if (this.#find(entry.ticket)?.transaction !== entry.transaction) return;
-    const taken = this.#store.read().filter(other => other.id && isOpen(other) && other.sender === entry.sender);
-    const nonce = Math.max(finalNonce, ...taken.map(other => transactionOf(other).body.nonce + 1));
-    const transaction = signed({body: {...body, nonce}}, this.#key);
-    if (missingSignatures(transaction)) {
-      this.#update(entry.ticket, {state: 'expired', reason: 'several keys must sign for this account'});
-      return;
+  async #finalWithNonce({sender, nonce}) {
+    const address = this.#client.addressText(addressOf(sender));
+    const query = new URLSearchParams({kind: 'transaction', count: String(TRANSACTIONS_MAX)});
+    for (let pages = 0; pages < HISTORY_PAGES_MAX; pages++) {
+      /** @type {{lines: {id: string}[], next?: string}} */
+      const page = await this.#client.ask(peer => peer.json(`/v1/accounts/${address}/history?${query}`));
+      const ids = page.lines.slice(0, TRANSACTIONS_MAX).map(line => line.id);
+      const sent = (await this.#client.transactions(ids)).filter(each => equal(each.body.sender, sender));
+      if (!page.next || sent.some(each => each.body.nonce <= nonce))
+        return sent.find(each => each.body.nonce === nonce);
+      query.set('before', page.next);
     }
-    const change = {id: hex(transactionId(transaction.body)), transaction: base64(encode('Transaction', transaction))};
-    this.#update(entry.ticket, change);
-    await this.#send({...entry, ...change});
+    return undefined;
+  }
+
+  /**
+   * Takes the lowest free nonce, which may be that of a refused entry, and never one by the word of a peer.
+   * @param {Entry} entry
+   */
+  async #sign(entry) {
+    const address = addressOf(fromHex(entry.sender));
+    /** @param {Entry[]} entries */
+    const signedOnes = entries => entries.filter(other => other.id && isOpen(other) && other.sender === entry.sender);
+    // Another outbox may remove these as final after the proof.
+    const before = signedOnes(this.#store.read());
+    // If one of them is refused after all, a later nonce would wait behind a gap.
+    if (before.some(other => other.isSignedHere && other.state === 'waiting')) return;
+    const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
+    const body = await this.#client.draft(transactionOf(entry).body, fromHex(entry.sender));
+    await this.#replace(entry, (now, entries) => {
+      const taken = [...before, ...signedOnes(entries)].map(nonceOf);
+      let free = finalNonce;
+      while (taken.includes(free)) free++;
+      const transaction = signed({body: {...body, nonce: now.sharedNonce ?? free}}, this.#key);
+      if (missingSignatures(transaction)) return failed(now, 'several keys must sign for this account');
+      const id = hex(transactionId(transaction.body));
+      return {...now, id, transaction: base64(encode('Transaction', transaction)), isSignedHere: true};
+    });
+    const stored = this.#find(entry.ticket);
+    if (stored?.id && stored.state === 'waiting') await this.#send(stored);
   }
 
   /** @param {Entry} entry */
   async #send(entry) {
+    /** @type {string | undefined} */
+    let reason;
     try {
       await this.#client.submit(transactionOf(entry));
-      this.#update(entry.ticket, {state: 'pending', sentMillis: Date.now()});
     } catch (error) {
       if (!isRefusal(error) || !(error instanceof KindlingError) || error.status === 403) throw error;
-      this.#update(
-        entry.ticket,
-        entry.sentMillis ? {sentMillis: Date.now()} : {state: 'refused', reason: error.message}
-      );
+      if (NOT_YET.includes(error.code) && !entry.sentMillis) return;
+      reason = error.message;
     }
+    await this.#replace(entry, now => {
+      if (!isOpen(now)) return now;
+      const isAccepted = reason === undefined || now.sentMillis;
+      return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', reason};
+    });
+  }
+
+  #leavePeer() {
+    this.#client.peers.leave(this.#client.peers.all[0]);
   }
 
   /** @param {string} ticket */
@@ -145,8 +252,41 @@ export class Outbox {
     return this.#store.read().find(entry => entry.ticket === ticket);
   }
 
-  /** @type {(ticket: string, change: Partial<Entry>) => void} */
-  #update(ticket, change) {
-    this.#store.write(this.#store.read().map(entry => (entry.ticket === ticket ? {...entry, ...change} : entry)));
+  /**
+   * Changes or removes an entry, unless another outbox has signed, settled or removed it since it was read.
+   * @type {(entry: Entry, change: (now: Entry, entries: Entry[]) => Entry | undefined) => void | Promise<void>}
+   */
+  #replace({ticket, id}, change) {
+    return this.#change(entries =>
+      entries.flatMap(
+        now => (now.ticket === ticket && now.id === id && !isSettled(now) ? change(now, entries) : now) ?? []
+      )
+    );
   }
+
+  /** @type {(change: (entries: Entry[]) => Entry[]) => void | Promise<void>} */
+  #change(change) {
+    const store = this.#store;
+    return 'write' in store ? store.write(change(store.read())) : store.update(change);
+  }
+}
+
+/**
+ * An entry that can no longer take effect.
+ * @type {(entry: Entry, reason?: string) => Entry | undefined}
+ */
+function failed(entry, reason) {
+  if (entry.isHidden) return undefined;
+  return entry.state === 'refused' ? {...entry, isVoid: true} : {...entry, state: 'expired', ...(reason && {reason})};
+}
+
+/**
+ * An entry whose nonce another final transaction has. One with the same payload may be the same order, given twice.
+ * @type {(entry: Entry, isSame: boolean) => Entry | undefined}
+ */
+function displaced(entry, isSame) {
+  if (isSame) return failed(entry, 'the same was just sent from another tab or device');
+  if (!entry.isSignedHere || entry.state === 'refused') return failed(entry, 'the account sent something else first');
+  const {ticket, sender, timeMillis} = entry;
+  return {ticket, sender, timeMillis, transaction: unsigned(transactionOf(entry).body), state: 'waiting'};
 }

@@ -2,7 +2,7 @@
 import {addressOf, check, hex, missingSignatures, parseRequest} from '../kindling/index.js';
 import {decisionScreen} from './decisions.js';
 import {details, wordsOf} from './deeds.js';
-import {VERBATIM, button, facts, field, form, h, open} from './dom.js';
+import {VERBATIM, confirmation, facts, field, form, h, open} from './dom.js';
 import {signAndPassOn} from './pay.js';
 import {scanner} from './sharing.js';
 
@@ -45,6 +45,6 @@ function signScreen(wallet, transaction) {
   const names = signers.map((/** @type {Uint8Array} */ key) => wallet.label(addressOf(key))).join(', ');
   return {
     title: 'Confirm',
-    content: [facts([...rows, ['Signed by', names]]), button(isComplete ? 'Send' : 'Sign', sign, 'main')]
+    content: [facts([...rows, ['Signed by', names]]), confirmation(isComplete ? 'Send' : 'Sign', sign)]
   };
 }

@@ -1,7 +1,7 @@
 // Decisions of administrators about a member: the peer predicts the effect, and refuses as it does for the commands.
 import {ROLES, addressOf, changeDigest, check, decisionText, fromHex, hex, withApproval} from '../kindling/index.js';
 import {ROLE_WORDS} from './deeds.js';
-import {button, facts, open, p} from './dom.js';
+import {button, confirmation, facts, open, p} from './dom.js';
 import {goHome} from './navigation.js';
 import {shared} from './sharing.js';
 
@@ -54,7 +54,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const approvals = withApproval(earlier, wallet.key, changeDigest(content));
   const isCritical = role > ROLES.member || ROLE_NAMES.indexOf(forecast.before) > ROLES.member;
   const missing = (isCritical ? membership.needed : 1) - approvals.length;
-  const sign = () => {
+  const sign = async () => {
     if (missing > 0) {
       open({
         title: 'More approvals needed',
@@ -65,7 +65,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         ]
       });
     } else {
-      wallet.send({memberChange: {content, approvals}}, wallet.key.publicKey);
+      await wallet.send({memberChange: {content, approvals}}, wallet.key.publicKey);
       goHome();
     }
   };
@@ -90,7 +90,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         ],
         ['Their balance', !role && !isInvitation && 'stays in their account.']
       ]),
-      button(isInvitation ? 'Withdraw' : role ? 'Approve' : 'Remove', sign, 'main')
+      confirmation(isInvitation ? 'Withdraw' : role ? 'Approve' : 'Remove', sign)
     ]
   };
 }

@@ -10,7 +10,7 @@ import {
   verifyProof
 } from '../kindling/index.js';
 import {details, wordsOf} from './deeds.js';
-import {VERBATIM, button, facts, field, fill, form, h, open, p, when} from './dom.js';
+import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p, when} from './dom.js';
 import {sendOrPassOn} from './pay.js';
 import {download} from './sharing.js';
 
@@ -81,7 +81,7 @@ export function notariseScreen(wallet) {
           ['Already notarised', first && when(first.timeMillis)]
         ]),
         first && button('Show that receipt', () => open(receiptScreen(wallet, first, file.name))),
-        button(first ? 'Notarise it again' : 'Notarise', () => sendOrPassOn(wallet, {notarisation: hash}), 'main')
+        confirmation(first ? 'Notarise it again' : 'Notarise', () => sendOrPassOn(wallet, {notarisation: hash}))
       ]
     });
   };

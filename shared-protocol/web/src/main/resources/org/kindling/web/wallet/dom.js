@@ -4,8 +4,14 @@ import {KindlingError, printable} from '../kindling/index.js';
 /** @typedef {Node | string | false | undefined} Child */
 /** @typedef {{title: string, content: Child[], onChange?: () => void}} Screen */
 
+/** Two taps within this distance and time are one tap, repeated. */
+const FINGER_PIXELS = 40;
+const REPEAT_MILLIS = 1_000;
+
 /** @type {Screen[]} */
 let screens = [];
+/** @type {MouseEvent | undefined} */
+let lastTap;
 
 /**
  * @template {keyof HTMLElementTagNameMap} K
@@ -65,6 +71,33 @@ export function button(label, action, style = '') {
   return element;
 }
 
+/**
+ * The button for what cannot be taken back. It appears away from the finger, and ignores a repeated tap that hits it
+ * all the same, as when a closing keyboard moves the page.
+ * @type {(label: string, action: () => unknown) => HTMLButtonElement}
+ */
+export function confirmation(label, action) {
+  const element = h('button', {type: 'button', class: 'main confirmation'}, label);
+  element.addEventListener('click', tap => isRepeated(tap) || act(element, action));
+  return element;
+}
+
+/** A click by a key has no `detail`. @param {MouseEvent} tap */
+const isRepeated = tap =>
+  tap.detail > 0 &&
+  lastTap !== undefined &&
+  tap.timeStamp - lastTap.timeStamp < REPEAT_MILLIS &&
+  Math.hypot(tap.screenX - lastTap.screenX, tap.screenY - lastTap.screenY) < FINGER_PIXELS;
+
+function avoidFinger() {
+  const element = document.querySelector('.confirmation');
+  if (!(element instanceof HTMLElement) || !lastTap) return;
+  element.style.marginTop = '';
+  const {top, bottom} = element.getBoundingClientRect();
+  const y = lastTap.clientY;
+  if (y > top - FINGER_PIXELS && y < bottom + FINGER_PIXELS) element.style.marginTop = `${y + FINGER_PIXELS - top}px`;
+}
+
 /** @type {(label: string, action: () => unknown, ...fields: Child[]) => HTMLFormElement} */
 export function form(label, action, ...fields) {
   const submit = h('button', {class: 'main'}, label);
@@ -98,6 +131,7 @@ function render() {
   document.title = `${title} · Wallet`;
   changed();
   heading.focus();
+  avoidFinger();
 }
 
 /** @param {Screen} screen on top of the present one */
@@ -116,6 +150,10 @@ export function restart(screen) {
 
 /** Lets the present screen show new data. */
 export const changed = () => screens.at(-1)?.onChange?.();
+
+addEventListener('click', tap => {
+  if (tap.detail > 0) lastTap = tap;
+});
 
 addEventListener('popstate', event => {
   if (event.state && screens.length > 1) {

@@ -41,7 +41,7 @@ function unsettled(wallet, entry) {
     {...transactionOf(entry).body, sender: fromHex(entry.sender)},
     p(entry.reason ? `${state}: ${entry.reason}` : state, isOpen(entry) ? 'quiet' : 'bad'),
     (!isOpen(entry) || (!entry.id && Boolean(wallet.failure))) &&
-      button(isOpen(entry) ? 'Cancel' : 'Dismiss', () => wallet.outbox.discard(entry.ticket))
+      button(isOpen(entry) ? 'Cancel' : 'Dismiss', () => wallet.outbox.hide(entry.ticket))
   );
 }
 
@@ -80,7 +80,7 @@ export function homeScreen(wallet, onSwitch) {
     const {history} = wallet;
     // Drawn anew only after a change, so that a keyboard or a screen reader keeps its place.
     const content = JSON.stringify([
-      outbox.map(entry => [entry.ticket, entry.state]),
+      outbox.map(entry => [entry.ticket, entry.state, entry.id, entry.isHidden]),
       history.map(each => each.id),
       members.map(member => member.name),
       proven?.recoveryDue,
@@ -94,7 +94,7 @@ export function homeScreen(wallet, onSwitch) {
     fill(
       lines,
       ...outbox
-        .filter(entry => !history.some(each => each.id === entry.id))
+        .filter(entry => !entry.isHidden && !history.some(each => each.id === entry.id))
         .reverse()
         .map(entry => unsettled(wallet, entry)),
       ...history.map(each => {

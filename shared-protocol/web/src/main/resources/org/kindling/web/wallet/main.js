@@ -2,6 +2,7 @@
 import {hex, parseLink} from '../kindling/index.js';
 import {changed, h, open, restart, sentence} from './dom.js';
 import {homeScreen} from './home.js';
+import {migrate} from './migration.js';
 import {setHome} from './navigation.js';
 import {payScreen} from './pay.js';
 import {backUp, joinScreen, startScreen} from './start.js';
@@ -16,17 +17,23 @@ let wallet;
 function start() {
   wallet?.close();
   const [fingerprint] = storage.networks();
-  const opened = (wallet = fingerprint ? new Wallet(fingerprint, changed) : undefined);
+  const opened = (wallet = fingerprint ? new Wallet(fingerprint, update) : undefined);
   if (!opened) return restart(startScreen(follow));
   setHome(() => restart(homeScreen(opened, start)));
   if (opened.stored.isBackedUp) {
     opened.run();
     return restart(homeScreen(opened, start));
   }
-  return backUp(opened.stored.words, () => {
-    opened.store({isBackedUp: true});
+  return backUp(opened.stored.words, async () => {
+    await opened.store(() => ({isBackedUp: true}));
     start();
   });
+}
+
+/** Shows what is stored. Another tab may have removed the wallet, or opened another account. */
+function update() {
+  if (wallet && !wallet.matches(storage.read(wallet.fingerprint))) start();
+  else changed();
 }
 
 /** @param {string} fingerprint */
@@ -36,7 +43,7 @@ function use(fingerprint) {
 }
 
 /** @param {string} text a link to join or to pay */
-function follow(text) {
+async function follow(text) {
   if (text.includes('#pay=')) {
     const network = new URLSearchParams(text.slice(text.indexOf('#') + 1)).get('network') ?? '-';
     const known = storage.networks().find(fingerprint => fingerprint.startsWith(network));
@@ -53,10 +60,10 @@ function follow(text) {
   const stored = storage.read(fingerprint);
   if (!stored) return restart(joinScreen(text, use));
   wallet?.close();
-  storage.write(fingerprint, {
-    client: renewed(stored.client, link),
-    ...(link.invitation &&
-      !stored.proven?.role && {invitation: text, outbox: stored.outbox.filter(entry => entry.state !== 'refused')})
+  const client = renewed(stored.client, link);
+  await storage.update(fingerprint, now => {
+    if (!now || !link.invitation || now.proven?.role) return now && {...now, client};
+    return {...now, client, invitation: text, outbox: now.outbox.filter(entry => entry.state !== 'refused')};
   });
   return use(fingerprint);
 }
@@ -79,9 +86,12 @@ function renewed(saved, link) {
   };
 }
 
-function route() {
+async function route() {
+  const {hash, href} = location;
   try {
-    if (/^#(join|pay)=/.test(location.hash)) follow(location.href);
+    await storage.load();
+    await migrate();
+    if (/^#(join|pay)=/.test(hash)) await follow(href);
     else start();
   } catch (error) {
     const notice = sentence(error);
@@ -104,7 +114,7 @@ async function install() {
 
 addEventListener('hashchange', () => location.hash && route());
 addEventListener('online', () => wallet?.refresh());
-addEventListener('storage', changed);
+storage.onChange(update);
 document.addEventListener('visibilitychange', () => document.hidden || wallet?.refresh());
 route();
 if ('serviceWorker' in navigator) install().catch(() => undefined);

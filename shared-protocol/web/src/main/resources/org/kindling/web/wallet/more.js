@@ -65,14 +65,14 @@ const networkScreen = ({client, fingerprint}) => ({
 /** @type {(wallet: Wallet, onSwitch: () => void) => Screen} */
 function forgetScreen(wallet, onSwitch) {
   const last = h('input', {...VERBATIM, required: ''});
-  const forget = () => {
+  const forget = async () => {
     check(
       wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`),
       'bad-words',
       'That is not the last word.'
     );
     wallet.close();
-    storage.forget(wallet.fingerprint);
+    await storage.forget(wallet.fingerprint);
     onSwitch();
   };
   return {

@@ -3,6 +3,10 @@ import {
   amountNumber,
   check,
   checkedReference,
+  decode,
+  fromBase64,
+  fromHex,
+  hex,
   isOpen,
   missingSignatures,
   parseAmount,
@@ -12,7 +16,7 @@ import {
   transactionOf
 } from '../kindling/index.js';
 import {deed} from './deeds.js';
-import {VERBATIM, button, facts, field, fill, form, h, open, p} from './dom.js';
+import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p, when} from './dom.js';
 import {goHome} from './navigation.js';
 import {scanner, shared} from './sharing.js';
 
@@ -21,6 +25,8 @@ import {scanner, shared} from './sharing.js';
 /** @typedef {import('../kindling/codec.js').Message} Message */
 
 const SUGGESTIONS_MAX = 12;
+/** For this long, an equal payment without a request or a reference counts as a repetition. */
+const REPETITION_MILLIS = 86_400_000;
 
 /** @type {(wallet: Wallet, request?: string) => Screen} */
 export function payScreen(wallet, request) {
@@ -29,6 +35,7 @@ export function payScreen(wallet, request) {
   const amount = h('input', {inputmode: 'decimal', autocomplete: 'off', required: ''});
   const reference = h('input', {autocomplete: 'off'});
   const suggestions = h('div', {class: 'row chips'});
+  let isRequested = false;
   /** @param {string} text */
   const take = text => {
     const fields = new URLSearchParams(text.slice(text.indexOf('#') + 1));
@@ -38,6 +45,7 @@ export function payScreen(wallet, request) {
       'other-network',
       'This request is for another network.'
     );
+    isRequested = fields.has('units');
     to.value = fields.get('pay') ?? '';
     amount.value = /^\d{1,15}$/.test(fields.get('units') ?? '') ? amountNumber(unit, Number(fields.get('units'))) : '';
     reference.value = fields.get('for') ?? '';
@@ -73,11 +81,8 @@ export function payScreen(wallet, request) {
     check(units > 0, 'bad-amount', 'The amount must be above zero.');
     check(units <= available(wallet), 'balance-too-low', `You have only ${wallet.amount(available(wallet))}.`);
     const text = wallet.hasSecondRules ? checkedReference(reference.value) : '';
-    open(
-      await confirmScreen(wallet, {
-        transfer: {payments: [{to: wallet.client.parseAddress(address), amount: units}], reference: text}
-      })
-    );
+    const transfer = {payments: [{to: wallet.client.parseAddress(address), amount: units}], reference: text};
+    open(confirmScreen(wallet, {transfer}, isRequested));
   };
   to.addEventListener('input', () => {
     if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
@@ -113,8 +118,28 @@ function available(wallet) {
   );
 }
 
-/** @type {(wallet: Wallet, payload: Message) => Promise<Screen>} */
-async function confirmScreen(wallet, payload) {
+/**
+ * The warning if this account has made the same payment, or is making it.
+ * @type {(wallet: Wallet, transfer: Message, isRequested: boolean) => string | undefined}
+ */
+function repetition(wallet, {payments: [{to, amount}], reference}, isRequested) {
+  /** @param {Message} body */
+  const isSame = ({sender, transfer}) =>
+    wallet.isOwn(sender) &&
+    transfer?.reference === reference &&
+    transfer.payments.some((/** @type {Message} */ each) => hex(each.to) === hex(to) && each.amount === amount);
+  const made = wallet.history.find(line => isSame(decode('Body', fromBase64(line.body))));
+  if (made && (isRequested || reference || Date.now() - made.timeMillis < REPETITION_MILLIS)) {
+    return `You have paid this already, on ${when(made.timeMillis)}.`;
+  }
+  const isOnItsWay = wallet.stored.outbox.some(
+    entry => isOpen(entry) && isSame({...transactionOf(entry).body, sender: fromHex(entry.sender)})
+  );
+  return isOnItsWay ? 'You have paid this already. That payment is on its way.' : undefined;
+}
+
+/** @type {(wallet: Wallet, payload: Message, isRequested: boolean) => Screen} */
+function confirmScreen(wallet, payload, isRequested) {
   const {
     payments: [{to, amount}],
     reference
@@ -122,8 +147,18 @@ async function confirmScreen(wallet, payload) {
   const address = wallet.client.addressText(to);
   const {feePerKibMin, membership} = wallet.client.charter.rules;
   const isStranger = membership && !wallet.stored.members.some(member => member.address === address);
+  const warning = h('p', {class: 'bad', role: 'alert'});
+  const pay = confirmation('', () => sendOrPassOn(wallet, payload));
+  // Another tab may pay the same while this screen is open.
+  const onChange = () => {
+    const text = repetition(wallet, payload.transfer, isRequested) ?? '';
+    if (pay.hasAttribute('aria-disabled') || (pay.textContent && warning.textContent === text)) return;
+    fill(warning, text);
+    fill(pay, `Pay ${wallet.amount(amount)}${text && ' again'}`);
+  };
   return {
     title: 'Confirm',
+    onChange,
     content: [
       p(wallet.amount(amount), 'amount'),
       facts([
@@ -133,8 +168,9 @@ async function confirmScreen(wallet, payload) {
         ['Fee', feePerKibMin > 0 && wallet.amount(feePerKibMin)]
       ]),
       isStranger && p('This address belongs to no member that this wallet knows.', 'bad'),
+      warning,
       p('A payment cannot be taken back.', 'quiet'),
-      button(`Pay ${wallet.amount(amount)}`, () => sendOrPassOn(wallet, payload), 'main')
+      pay
     ]
   };
 }
@@ -147,19 +183,19 @@ export async function sendOrPassOn(wallet, payload) {
   const {client, account, stored} = wallet;
   const body = stored.proven?.hasSigners && (await client.draft(payload, account).catch(() => undefined));
   if (body && body.signers?.needed > 1) return signAndPassOn(wallet, {body});
-  wallet.send(payload);
+  await wallet.send(payload);
   return goHome();
 }
 
 /**
  * Signs, and sends the transaction if that completes it.
- * @type {(wallet: Wallet, transaction: Message) => void}
+ * @type {(wallet: Wallet, transaction: Message) => Promise<void>}
  */
-export function signAndPassOn(wallet, transaction) {
+export async function signAndPassOn(wallet, transaction) {
   const isComplete = transaction.approvals && missingSignatures(transaction) <= 0;
   const next = isComplete ? transaction : signed(transaction, wallet.key);
   if (missingSignatures(next) > 0) return open(passOnScreen(next));
-  wallet.outbox.addSigned(next);
+  await wallet.outbox.addSigned(next);
   wallet.refresh();
   return goHome();
 }

@@ -3,6 +3,7 @@ import {accountIn, addressOf, check, entries, fromHex, hex, recipient} from '../
 import {VERBATIM, button, choice, facts, field, form, h, p, when} from './dom.js';
 import {signAndPassOn} from './pay.js';
 import {shared} from './sharing.js';
+import * as storage from './storage.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -23,7 +24,7 @@ async function setRecovery(wallet, millis) {
   const own = {needed: 1, keys: [wallet.account]};
   const {signers} = await wallet.client.draft({}, wallet.account);
   const body = await wallet.client.draft({setKeys: {signers: signers ?? own, recoveryMillis: millis}}, wallet.account);
-  signAndPassOn(wallet, {body: {...body, signers}});
+  await signAndPassOn(wallet, {body: {...body, signers}});
 }
 
 /** @param {Wallet} wallet */
@@ -66,8 +67,8 @@ export async function recoveryScreen(wallet) {
 export function accountScreen(wallet, onSwitch) {
   const input = h('input', {...VERBATIM, required: ''});
   /** @param {string | undefined} account */
-  const use = account => {
-    wallet.store({account, proven: undefined, history: []});
+  const use = async account => {
+    await storage.update(wallet.fingerprint, stored => stored && {...stored, account, proven: undefined, history: []});
     onSwitch();
   };
   const find = async () => {
@@ -81,7 +82,7 @@ export function accountScreen(wallet, onSwitch) {
       'wrong-signers',
       'Your key does not sign for that account yet.'
     );
-    use(keys.firstKey);
+    await use(keys.firstKey);
   };
   return {
     title: 'Another account',

@@ -2,6 +2,7 @@
 import {Client, check, hex, keyOfWords, newWords, parseLink, parseWords, shownName} from '../kindling/index.js';
 import {checkScreen} from './documents.js';
 import {VERBATIM, button, field, form, h, open, p, restart} from './dom.js';
+import {migrate} from './migration.js';
 import {scanner} from './sharing.js';
 import * as storage from './storage.js';
 
@@ -30,20 +31,20 @@ export function joinScreen(text, onDone) {
   const create = async (words, isBackedUp) => {
     const key = await keyOfWords(words);
     const client = await Client.connect(text, {key, patienceMillis: 3_000});
+    const created = {
+      words,
+      isBackedUp,
+      seed: key.seed(),
+      client: client.save(),
+      invitation: link.invitation && text,
+      outbox: [],
+      history: [],
+      members: [],
+      invitations: []
+    };
     // Another tab may have been faster, and its words may be written down already.
-    if (!storage.read(fingerprint)) {
-      storage.write(fingerprint, {
-        words,
-        isBackedUp,
-        seed: key.seed(),
-        client: client.save(),
-        invitation: link.invitation && text,
-        outbox: [],
-        history: [],
-        members: [],
-        invitations: []
-      });
-    }
+    await migrate();
+    await storage.update(fingerprint, stored => stored ?? created);
     navigator.storage?.persist?.();
     onDone(fingerprint);
   };
@@ -69,7 +70,7 @@ export function joinScreen(text, onDone) {
 /** @param {string} words */
 export const wordList = words => h('ol', {class: 'card words'}, ...words.split(' ').map(word => h('li', {}, word)));
 
-/** @type {(words: string, onDone: () => void) => void} */
+/** @type {(words: string, onDone: () => unknown) => void} */
 export function backUp(words, onDone) {
   const [first, second] = crypto.getRandomValues(new Uint8Array(2));
   const asked = [first % 12, 12 + (second % 12)].map(index => ({
@@ -84,7 +85,7 @@ export function backUp(words, onDone) {
         `Word ${index + 1} is another one. Go back, and compare your paper.`
       );
     }
-    onDone();
+    return onDone();
   };
   const test = form('Confirm', confirm, ...asked.map(({index, input}) => field(`Word ${index + 1}`, input)));
   restart({

@@ -1,4 +1,5 @@
-// What the browser keeps: one record for each network. Every change reads it anew, because other tabs may write too.
+// What the browser keeps: one record for each network. Screens read a copy; every change reads the record anew.
+import {transact} from './database.js';
 
 /**
  * @typedef {object} Status the last that was proven
@@ -24,26 +25,54 @@
  * @property {{id: string, cursor: string, timeMillis: number, body: string}[]} history proven, newest first
  * @property {import('../kindling/members.js').Member[]} members proven
  * @property {string[]} invitations links that this administrator has made
+ * @property {string[]} [adopted] the tickets that were taken over from an earlier page
  */
 
-const PREFIX = 'kindling-wallet:';
 const CURRENT = 'kindling-wallet-in-use';
+/** A write to this key tells the other tabs to read again. */
+const CHANGED = 'kindling-wallet-changed';
+
+/** @type {Map<string, Stored>} */
+let copy = new Map();
+/** Keeps the transactions of this tab in order, so that the copy never goes back. @type {Promise<unknown>} */
+let last = Promise.resolve();
+
+/** @param {{key: string, change: (stored: Stored | undefined) => Stored | undefined}} [write] */
+function inTurn(write) {
+  const done = last.then(async () => {
+    copy = await transact(write);
+  });
+  last = done.catch(() => undefined);
+  return done;
+}
+
+/** Brings the copy up to date. */
+export const load = () => inTurn();
 
 /** @type {(fingerprint: string) => Stored | undefined} */
-export const read = fingerprint => JSON.parse(localStorage.getItem(PREFIX + fingerprint) ?? 'null') ?? undefined;
+export const read = fingerprint => copy.get(fingerprint);
 
-/** @type {(fingerprint: string, change: Partial<Stored>) => void} */
-export const write = (fingerprint, change) =>
-  localStorage.setItem(PREFIX + fingerprint, JSON.stringify({...read(fingerprint), ...change}));
+/** @type {(fingerprint: string, change: (stored: Stored | undefined) => Stored | undefined) => Promise<void>} */
+export async function update(fingerprint, change) {
+  await inTurn({key: fingerprint, change});
+  try {
+    localStorage.setItem(CHANGED, String(Math.random()));
+  } catch {
+    // The change is stored, so it must not be reported as failed. The other tabs see it at their next refresh.
+  }
+}
+
+/** @param {() => void} listener called after another tab has changed a wallet */
+export const onChange = listener => addEventListener('storage', ({key}) => key === CHANGED && load().then(listener));
 
 /** The fingerprints of all wallets, that of the last used one first. */
 export function networks() {
-  const all = Object.keys(localStorage).flatMap(key => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
-  return all.sort((a, b) => Number(b === localStorage.getItem(CURRENT)) - Number(a === localStorage.getItem(CURRENT)));
+  const current = localStorage.getItem(CURRENT);
+  return [...copy.keys()].sort((a, b) => Number(b === current) - Number(a === current));
 }
 
 /** @param {string} fingerprint */
 export const use = fingerprint => localStorage.setItem(CURRENT, fingerprint);
 
 /** @param {string} fingerprint */
-export const forget = fingerprint => localStorage.removeItem(PREFIX + fingerprint);
+export const forget = fingerprint => update(fingerprint, () => undefined);

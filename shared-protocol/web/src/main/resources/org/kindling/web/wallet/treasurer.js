@@ -44,7 +44,7 @@ async function dropSpent(wallet) {
       accountIn(proven, counters[i]).nonce >= uses || last < (last >= TIME_MIN ? Date.now() : proven.header.height)
     );
   });
-  wallet.store({invitations: wallet.stored.invitations.filter(text => !spent.includes(text))});
+  await wallet.store(({invitations}) => ({invitations: invitations.filter(text => !spent.includes(text))}));
 }
 
 /** @type {(wallet: Wallet) => Promise<Screen>} */
@@ -119,9 +119,9 @@ const checkUnused = (wallet, name, key) =>
 /** @type {(wallet: Wallet, member: Member) => Screen} */
 function memberScreen(wallet, {key, name, role, address, balance}) {
   const input = h('input', {value: name, autocomplete: 'off'});
-  const rename = () => {
+  const rename = async () => {
     checkUnused(wallet, input.value, key);
-    wallet.send({rename: {key: fromHex(key), name: storedName(input.value)}}, wallet.key.publicKey);
+    await wallet.send({rename: {key: fromHex(key), name: storedName(input.value)}}, wallet.key.publicKey);
     goHome();
   };
   /** @param {number} next */
@@ -154,7 +154,7 @@ function inviteScreen(wallet) {
     check(uses.value === '1' || !name.value.trim(), 'bad-name', 'An invitation for several has no name.');
     const terms = {name: name.value, role: ROLES.member, uses: Number(uses.value), validMillis: VALID_MILLIS};
     const text = linkText(await invite(wallet.client, wallet.key, terms), page());
-    wallet.store({invitations: [...wallet.stored.invitations, text]});
+    await wallet.store(({invitations}) => ({invitations: [...invitations, text]}));
     open(invitationScreen(wallet, text));
   };
   return {

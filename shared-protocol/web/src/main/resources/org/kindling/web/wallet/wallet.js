@@ -9,6 +9,7 @@ import {
   addressOf,
   amountText,
   base64,
+  check,
   compareCursors,
   credentialOf,
   encode,
@@ -20,7 +21,9 @@ import {
   parseLink,
   transactionOf
 } from '../kindling/index.js';
+import {migrate} from './migration.js';
 import * as storage from './storage.js';
+import {whileChosen} from './tabs.js';
 
 /** @typedef {import('../kindling/codec.js').Message} Message */
 /** @typedef {import('../kindling/proofs.js').ProvenTransaction} ProvenTransaction */
@@ -31,6 +34,9 @@ const BUSY_MILLIS = 1_500;
 const RETRY_MILLIS = 3_000;
 const QUIET_MILLIS = 30_000;
 const MEMBERS_MILLIS = 600_000;
+const NEEDS_LINK = ['expired', 'untrusted', 'unproven-administrator'];
+/** With one ticket, several tabs add one join. */
+const JOIN_TICKET = 'join';
 
 export class Wallet {
   /** Why the last attempt to verify failed; undefined if it did not. @type {unknown} */
@@ -62,14 +68,21 @@ export class Wallet {
     this.address = this.client.addressText(addressOf(this.account));
     this.outbox = new Outbox(this.client, this.key, {
       read: () => this.stored.outbox,
-      write: outbox => this.store({outbox})
+      update: change => this.store(({outbox}) => ({outbox: change(outbox)}))
     });
   }
 
   get stored() {
     const stored = storage.read(this.fingerprint);
-    if (!stored) throw new KindlingError('forgotten', 'This wallet was removed from this browser.');
+    check(stored, 'forgotten', 'This wallet was removed from this browser.');
     return stored;
+  }
+
+  /** Whether a record is still this wallet with this account. @param {storage.Stored | undefined} stored */
+  matches(stored) {
+    return (
+      stored?.seed === this.key.seed() && this.isOwn(stored.account ? fromHex(stored.account) : this.key.publicKey)
+    );
   }
 
   get history() {
@@ -86,10 +99,12 @@ export class Wallet {
     return (this.stored.proven?.version ?? 0) >= 2;
   }
 
-  /** @param {Partial<storage.Stored>} change */
-  store(change) {
-    if (this.#stop.signal.aborted) throw new KindlingError('closed', 'This wallet is closed.');
-    storage.write(this.fingerprint, {...this.stored, ...change});
+  /** @param {(stored: storage.Stored) => Partial<storage.Stored>} change runs within a transaction */
+  async store(change) {
+    await storage.update(this.fingerprint, stored => {
+      check(stored && this.matches(stored) && !this.#stop.signal.aborted, 'closed', 'This wallet is closed.');
+      return {...stored, ...change(stored)};
+    });
     this.#onChange();
   }
 
@@ -110,8 +125,8 @@ export class Wallet {
   }
 
   /** @param {Message} payload @param {Uint8Array} [sender] */
-  send(payload, sender = this.account) {
-    this.outbox.add(payload, sender);
+  async send(payload, sender = this.account) {
+    await this.outbox.add(payload, sender);
     this.refresh();
   }
 
@@ -122,7 +137,8 @@ export class Wallet {
   }
 
   async loadMembers() {
-    this.store({members: await listMembers(this.client, this.stored.members)});
+    const members = await listMembers(this.client, this.stored.members);
+    await this.store(() => ({members}));
     this.#membersMillis = Date.now();
   }
 
@@ -136,37 +152,42 @@ export class Wallet {
     this.#wake();
   }
 
-  /** Runs until {@link Wallet#close}. */
+  /** Runs until {@link Wallet#close}. A hidden tab rests once it has nothing to send. */
   async run() {
-    this.#listen();
-    while (!this.#stop.signal.aborted) {
+    const {signal} = this.#stop;
+    if (this.client.charter.rules.voting) whileChosen(this.fingerprint, chosen => this.#listen(chosen), signal);
+    while (!signal.aborted) {
       this.#isDue = false;
       try {
         await this.#synchronise();
       } catch (error) {
         this.failure = error;
+        if (error instanceof KindlingError && NEEDS_LINK.includes(error.code)) {
+          await this.store(() => ({needsLink: true})).catch(() => undefined);
+        }
       }
-      if (this.#stop.signal.aborted) return;
-      const needsLink = ['expired', 'untrusted', 'unproven-administrator'];
-      if (this.failure instanceof KindlingError && needsLink.includes(this.failure.code)) {
-        this.store({needsLink: true});
-      }
-      this.#onChange();
-      const millis = this.failure ? RETRY_MILLIS : this.stored.outbox.some(isOpen) ? BUSY_MILLIS : QUIET_MILLIS;
+      if (!signal.aborted) this.#onChange();
+      if (signal.aborted) return;
+      const isBusy = this.stored.outbox.some(isOpen);
+      const millis = this.failure ? RETRY_MILLIS : isBusy ? BUSY_MILLIS : QUIET_MILLIS;
       if (!this.#isDue) {
         await new Promise(resolve => {
           this.#wake = () => resolve(undefined);
-          setTimeout(resolve, millis);
+          if (isBusy || !document.hidden) setTimeout(resolve, millis);
         });
       }
     }
   }
 
-  async #listen() {
-    while (this.client.charter.rules.voting && !this.#stop.signal.aborted) {
+  /** @param {AbortSignal} signal */
+  async #listen(signal) {
+    while (!signal.aborted) {
       try {
-        for await (const transaction of this.client.watch({addresses: [this.address], signal: this.#stop.signal})) {
-          this.#keep([transaction]);
+        const after = String((await this.client.prove([])).header.height);
+        // What became final before the stream begins.
+        this.refresh();
+        for await (const transaction of this.client.watch({addresses: [this.address], after, signal})) {
+          await this.#keep([transaction]);
           this.refresh();
         }
       } catch {
@@ -177,17 +198,19 @@ export class Wallet {
   }
 
   async #synchronise() {
+    await storage.load();
+    await migrate();
     await this.#prove();
     const before = this.stored.outbox.length;
     await this.outbox.flush(transaction => this.#keep([transaction]));
     this.#isDue ||= this.stored.outbox.length < before;
-    this.#keep(await this.#page(undefined));
+    await this.#keep(await this.#page(undefined));
     const newest = this.history[0]?.id;
     if (newest !== this.#namedUpTo || Date.now() > this.#membersMillis + MEMBERS_MILLIS) {
       await this.loadMembers();
       this.#namedUpTo = newest;
     }
-    if (this.client.charter.rules.voting === undefined) this.#dropReverted();
+    if (this.client.charter.rules.voting === undefined) await this.#dropReverted();
   }
 
   async #prove() {
@@ -199,31 +222,35 @@ export class Wallet {
     ];
     const proven = await this.client.prove([address, role, due, changes]);
     const status = accountIn(proven, role).nonce;
-    const {invitation, outbox} = this.stored;
+    const latest = {
+      units: accountIn(proven, address).balance,
+      timeMillis: proven.timeMillis,
+      role: status % 4,
+      hasSigners: accountIn(proven, changes).nonce > 0,
+      recoveryDue: accountIn(proven, due).nonce,
+      version: proven.header.version
+    };
+    await this.store(stored => {
+      // Another tab may have proven a later state.
+      if (proven.isFinal && (stored.proven?.timeMillis ?? 0) > latest.timeMillis) return {};
+      const outbox = stored.outbox.filter(entry => !status || !isJoin(entry) || (entry.id && isOpen(entry)));
+      const invitation = status ? undefined : stored.invitation;
+      return {client: this.client.save(), invitation, outbox, needsLink: false, proven: latest};
+    });
     this.isFresh = true;
     this.failure = undefined;
-    this.store({
-      client: this.client.save(),
-      invitation: status ? undefined : invitation,
-      needsLink: false,
-      proven: {
-        units: accountIn(proven, address).balance,
-        timeMillis: proven.timeMillis,
-        role: status % 4,
-        hasSigners: accountIn(proven, changes).nonce > 0,
-        recoveryDue: accountIn(proven, due).nonce,
-        version: proven.header.version
-      }
-    });
-    if (invitation && !status && !outbox.some(entry => transactionOf(entry).body.join)) {
-      this.outbox.add({join: credentialOf(parseLink(invitation), this.key.publicKey)});
+    this.#onChange();
+    const {invitation, outbox} = this.stored;
+    if (invitation && !status && !outbox.some(isJoin)) {
+      const {publicKey} = this.key;
+      await this.outbox.add({join: credentialOf(parseLink(invitation), publicKey)}, publicKey, JOIN_TICKET);
     }
   }
 
   /** Without validators a block can be replaced, so the history is read anew at the next start. */
-  #dropReverted() {
+  async #dropReverted() {
     this.#earlier = this.history;
-    this.store({history: []});
+    await this.store(() => ({history: []}));
   }
 
   /**
@@ -244,11 +271,12 @@ export class Wallet {
   }
 
   /** @param {(ProvenTransaction | storage.Stored['history'][0])[]} transactions */
-  #keep(transactions) {
+  async #keep(transactions) {
     if (!transactions.length) return;
-    const all = new Map([...this.stored.history, ...transactions.map(kept)].map(line => [line.id, line]));
-    const own = [...all.values()].sort((a, b) => compareCursors(b.cursor, a.cursor));
-    this.store({history: own.slice(0, HISTORY_KEPT)});
+    await this.store(({history}) => {
+      const all = new Map([...history, ...transactions.map(kept)].map(line => [line.id, line]));
+      return {history: [...all.values()].sort((a, b) => compareCursors(b.cursor, a.cursor)).slice(0, HISTORY_KEPT)};
+    });
   }
 
   /** Whether a key is that of the account that is shown. @param {Uint8Array} key */
@@ -259,3 +287,6 @@ export class Wallet {
 
 /** @type {(line: ProvenTransaction | storage.Stored['history'][0]) => storage.Stored['history'][0]} */
 const kept = line => ({...line, body: typeof line.body === 'string' ? line.body : base64(encode('Body', line.body))});
+
+/** @param {import('../kindling/outbox.js').Entry} entry */
+const isJoin = entry => Boolean(transactionOf(entry).body.join);

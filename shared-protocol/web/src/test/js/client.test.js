@@ -1,0 +1,76 @@
+// The client and its choice of peers, against peers that fail and lie at random.
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {KindlingError, addressOf} from 'kindling-client';
+import {key, seeded, seeds, textOf} from '../support/ledger.js';
+import {Network, URLS} from '../support/network.js';
+
+const ANNA = key(1);
+const FAULTS = ['down', 'lost-answer', 'false-refusal', 'forges', 'garbage'];
+
+/** Moves the timers of the client until a promise has settled. */
+async function withTimers(context, promise) {
+  let isSettled = false;
+  const settled = promise.finally(() => (isSettled = true));
+  settled.catch(() => undefined);
+  while (!isSettled) {
+    await new Promise(setImmediate);
+    context.mock.timers.tick(50);
+  }
+  return settled;
+}
+
+function pay(network, count) {
+  const {ledger} = network;
+  for (let i = 0; i < count; i++) {
+    const transfer = {payments: [{to: addressOf(key(2).publicKey), amount: 1}]};
+    const nonce = ledger.nonceOf(ANNA.publicKey);
+    ledger.append({network: ledger.charter.network, sender: ANNA.publicKey, nonce, transfer});
+  }
+}
+
+for (const seed of seeds(6)) {
+  test(`one honest peer is enough, and without one no lie is believed: seed ${seed}`, async context => {
+    const [network, random] = [new Network(context), seeded(seed)];
+    const client = network.client();
+
+    for (let round = 1; round <= 12; round++) {
+      pay(network, 1);
+      const faults = URLS.map(() => FAULTS[random(FAULTS.length + 2)]);
+      network.faultOf = url => faults[URLS.indexOf(url.origin)];
+      const answer = client.account(textOf(ANNA));
+
+      if (faults.includes(undefined)) {
+        assert.equal((await answer).nonce, round, `${faults}`);
+        assert.equal(faults[URLS.indexOf(client.peers.all[0].url)], undefined, 'it stays with the honest peer');
+      } else {
+        await assert.rejects(answer, KindlingError, `${faults}`);
+      }
+      assert.deepEqual(client.save().peers.sort(), [...URLS].sort());
+    }
+  });
+
+  test(`pay signs one transaction, however many answers are lost: seed ${seed}`, async context => {
+    const [network, random] = [new Network(context), seeded(seed)];
+    const client = network.client(ANNA);
+    const honest = URLS[random(URLS.length)];
+    const isFaulty = url => url.pathname === '/v1/txs' && url.origin !== honest;
+    network.faultOf = url => (isFaulty(url) ? ['down', 'lost-answer', 'false-refusal'][random(3)] : undefined);
+
+    const id = await client.pay(textOf(key(2)), 100);
+
+    assert.deepEqual([...network.waiting.keys()], [id]);
+  });
+
+  test(`watch gives each transaction once and in order, across broken streams: seed ${seed}`, async context => {
+    const [network, random] = [new Network(context), seeded(seed)];
+    pay(network, 10);
+    const faults = ['down', 'lost-answer', 'forges', 'garbage', 'withholds'];
+    network.faultOf = () => faults[random(3 * faults.length)];
+    const events = network.client().watch({after: '0'});
+
+    for (const {id} of network.ledger.final) assert.equal((await withTimers(context, events.next())).value.id, id);
+
+    await events.return();
+  });
+}

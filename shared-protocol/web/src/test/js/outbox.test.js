@@ -1,0 +1,266 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {Outbox, addressOf, isOpen, signed, transactionOf} from 'kindling-client';
+import {key, seeded, seeds} from '../support/ledger.js';
+import {Network} from '../support/network.js';
+
+const ANNA = key(1);
+const SHOP = addressOf(key(2).publicKey);
+const FAULTS = ['down', 'lost-answer', 'false-refusal', 'swallows', 'withholds', 'lags', 'forges', 'garbage'];
+const RESEND_MILLIS = 11_000;
+
+const payment = reference => ({transfer: {payments: [{to: SHOP, amount: 100}], reference}});
+const referenceOf = entry => transactionOf(entry).body.transfer.reference;
+const made = network => network.ledger.final.map(({body}) => body.transfer.reference);
+const submissions = fault => url => (url.pathname === '/v1/txs' ? fault : undefined);
+
+/** An outbox with a synchronous store. */
+function device(network, entries = []) {
+  const store = {read: () => entries, write: next => (entries = JSON.parse(JSON.stringify(next)))};
+  return {outbox: new Outbox(network.client(ANNA), ANNA, store), read: store.read};
+}
+
+async function settle(network, ...devices) {
+  network.faultOf = () => undefined;
+  for (let round = 0; round < 4; round++) {
+    for (const {outbox} of devices) await outbox.flush();
+    network.produce({millis: RESEND_MILLIS});
+  }
+}
+
+/** Both devices send with the same nonce, and the transaction of the laptop becomes final. */
+async function outrun(network, phone, reference = 'laptop') {
+  const laptop = device(network);
+  laptop.outbox.add(payment(reference));
+  await phone.outbox.flush();
+  network.produce({choose: () => -1});
+  await laptop.outbox.flush();
+  network.produce({choose: () => 1});
+}
+
+test('a synchronous store has a payment when add returns, and none once it is final', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+
+  phone.outbox.add(payment('dues'));
+
+  assert.deepEqual(phone.read().map(referenceOf), ['dues']);
+  await settle(network, phone);
+  assert.deepEqual([made(network), phone.read()], [['dues'], []]);
+});
+
+test('a payment that lost its place is sent again, also if its rival is far back in the history', async context => {
+  const network = new Network(context);
+  const [phone, laptop] = [device(network), device(network)];
+  phone.outbox.add(payment('phone'));
+  await outrun(network, phone);
+  ['a', 'b', 'c'].forEach(reference => laptop.outbox.add(payment(reference)));
+  await settle(network, laptop);
+
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read()], [['laptop', 'a', 'b', 'c', 'phone'], []]);
+});
+
+test('a final payment that all peers leave out of their proofs is not sent again', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('dues'));
+  await phone.outbox.flush();
+  network.produce();
+
+  network.faultOf = () => 'withholds';
+  await phone.outbox.flush();
+
+  assert.equal(phone.read()[0].state, 'unproven');
+  await settle(network, phone);
+  assert.deepEqual([made(network), phone.read()], [['dues'], []]);
+});
+
+test('a payment that lost its place to an equal one is reported, and not sent again', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('dues'));
+
+  await outrun(network, phone, 'dues');
+  await settle(network, phone);
+
+  assert.deepEqual(made(network), ['dues']);
+  assert.equal(phone.read()[0].state, 'expired');
+  assert.match(phone.read()[0].reason, /another tab or device/);
+});
+
+test('a transaction that was signed elsewhere is never signed again', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.addSigned(signed({body: await network.client().draft(payment('signed'), ANNA.publicKey)}, ANNA));
+
+  await outrun(network, phone);
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read()[0].state], [['laptop'], 'expired']);
+});
+
+test('a payment that is repeated after a false refusal counts once, whatever was paid in between', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('dues'));
+  network.faultOf = submissions('false-refusal');
+  await phone.outbox.flush();
+  phone.outbox.hide(phone.read()[0].ticket);
+
+  phone.outbox.add(payment('coffee'));
+  phone.outbox.add(payment('dues'));
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read()], [['dues', 'coffee'], []]);
+});
+
+test('a payment that no block took within a week is reported as not made', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('dues'));
+  await phone.outbox.flush();
+
+  network.produce({millis: 8 * 86_400_000});
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read()[0].state], [[], 'expired']);
+});
+
+/** Devices with tabs, of which one runs at a time: from one request or transaction to the next. */
+class Household {
+  #network;
+  #running;
+  #paused;
+
+  constructor(network) {
+    this.#network = network;
+    // A client compares peers by several requests at a time, which name no account of ours.
+    const isComparison = ({searchParams: query}) =>
+      query.has('accounts') && !query.get('accounts').includes(',') && !query.has('transactions');
+    network.faultOf = url => (isComparison(url) ? undefined : this.#pause());
+  }
+
+  #pause() {
+    return new Promise(resume => {
+      this.#running.resume = resume;
+      this.#paused.resolve();
+    });
+  }
+
+  /** A tab reads a copy of the disk, which it renews only by its own transactions and before a flush. */
+  open(disk) {
+    const tab = {disk, copy: disk.entries};
+    const update = async change => {
+      await this.#pause();
+      tab.copy = disk.write(change);
+      await this.#pause();
+    };
+    return Object.assign(tab, {outbox: new Outbox(this.#network.client(ANNA), ANNA, {read: () => tab.copy, update})});
+  }
+
+  /** Continues a tab, or starts its next flush. A tab that gets no further step is as good as killed. */
+  step(tab, fault) {
+    return new Promise((resolve, reject) => {
+      const {resume} = tab;
+      [this.#running, this.#paused, tab.resume] = [tab, {resolve, reject}, undefined];
+      if (resume) return resume(fault);
+      tab.copy = tab.disk.entries;
+      tab.outbox
+        .flush(({body}) => tab.disk.reported.add(body.transfer.reference))
+        .then(
+          () => this.#paused.resolve(),
+          error => (error.name === 'KindlingError' ? this.#paused.resolve() : this.#paused.reject(error))
+        );
+    });
+  }
+
+  /** Without faults, until nothing is left. The member repeats what is shown as refused. */
+  async finish(tabs) {
+    for (let round = 0; round < 60 && tabs.some(tab => tab.disk.entries.length); round++) {
+      for (const tab of tabs) {
+        tab.disk.entries.forEach(entry => tab.disk.repeatIfRefused(entry));
+        do await this.step(tab);
+        while (tab.resume);
+      }
+      this.#network.produce({millis: RESEND_MILLIS});
+    }
+  }
+}
+
+/** What the tabs of one device share, and what its member does. */
+class Disk {
+  entries = [];
+  reported = new Set();
+
+  constructor(network) {
+    const store = {read: () => this.entries, write: entries => this.write(() => entries)};
+    this.member = new Outbox(network.client(ANNA), ANNA, store);
+  }
+
+  write(change) {
+    return (this.entries = JSON.parse(JSON.stringify(change(this.entries))));
+  }
+
+  repeatIfRefused(entry) {
+    if (entry.state !== 'refused') return;
+    this.member.hide(entry.ticket);
+    this.member.add(payment(referenceOf(entry)));
+  }
+}
+
+for (const seed of seeds(12)) {
+  test(`three tabs and a second device pay once, despite faults and kills: seed ${seed}`, async context => {
+    const [network, random] = [new Network(context), seeded(seed)];
+    const household = new Household(network);
+    const [phone, laptop] = [new Disk(network), new Disk(network)];
+    const tabs = [phone, phone, phone, laptop].map(disk => household.open(disk));
+    const ordered = [];
+
+    for (let step = 0; step < 400; step++) {
+      const [chance, index] = [random(100), random(tabs.length)];
+      const {disk} = tabs[index];
+      if (chance < 3) {
+        ordered.push(`bill ${step}`);
+        disk.member.add(payment(`bill ${step}`));
+      } else if (chance < 6) {
+        tabs[index] = household.open(disk);
+      } else if (chance < 11) {
+        network.produce({choose: random, millis: 1_000 + random(RESEND_MILLIS)});
+      } else if (chance < 15) {
+        disk.entries.forEach(entry => disk.repeatIfRefused(entry));
+      } else {
+        await household.step(tabs[index], FAULTS[random(4 * FAULTS.length)]);
+      }
+    }
+    await household.finish(tabs);
+
+    assert.deepEqual([phone.entries, laptop.entries], [[], []]);
+    assert.deepEqual(made(network).sort(), ordered.sort());
+    assert.deepEqual([...phone.reported, ...laptop.reported].sort(), ordered);
+    assert.ok(![...network.waiting.values()].some(body => network.ledger.admits(body)), 'nothing more can count');
+  });
+}
+
+test('a payment that loses its place is made once, after a kill at any step', async context => {
+  for (let [steps, isDone] = [0, false]; !isDone; steps++) {
+    await context.test(`step ${steps}`, async inner => {
+      const network = new Network(inner);
+      const rival = await network.client().draft(payment('laptop'), ANNA.publicKey);
+      const [household, disk] = [new Household(network), new Disk(network)];
+      const tab = household.open(disk);
+      network.waiting.set('rival', rival);
+      disk.member.add(payment('phone'));
+
+      for (let step = 0; step < steps; step++) {
+        await household.step(tab);
+        if (!tab.resume) network.produce();
+      }
+      isDone = !disk.entries.some(isOpen) || steps > 100;
+      await household.finish([household.open(disk)]);
+
+      assert.deepEqual([made(network), [...disk.reported], disk.entries], [['laptop', 'phone'], ['phone'], []]);
+    });
+  }
+});

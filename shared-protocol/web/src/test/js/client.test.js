@@ -74,3 +74,38 @@ for (const seed of seeds(6)) {
     await events.return();
   });
 }
+
+test('only a failed transfer, or an answer that is of no peer, is reported as unreachable', async context => {
+  const network = new Network(context);
+  const client = network.client();
+  const mistake = new TypeError('a mistake of the program');
+  const head = peer => peer.json('/v1/accounts/any');
+
+  for (const fault of ['down', 'garbage']) {
+    network.faultOf = () => fault;
+    await assert.rejects(client.ask(head), {code: 'unreachable'}, fault);
+  }
+  network.faultOf = url => (url.origin === URLS[1] ? undefined : 'down');
+  await assert.rejects(
+    client.ask(peer => head(peer).then(() => Promise.reject(mistake))),
+    mistake
+  );
+});
+
+test('watch reports a mistake of its caller, and does not try again for ever', async context => {
+  const network = new Network(context);
+  pay(network, 1);
+
+  await assert.rejects(withTimers(context, network.client().watch({after: 0}).next()), TypeError);
+});
+
+test('watch gives nothing after its signal, although more has arrived', async context => {
+  const [network, stop] = [new Network(context), new AbortController()];
+  pay(network, 3);
+  const events = network.client().watch({after: '0', signal: stop.signal});
+  await events.next();
+
+  stop.abort();
+
+  assert.equal((await events.next()).done, true);
+});

@@ -125,6 +125,70 @@ final class WalletPageIT {
     }
 
     @Test
+    void aBrowserWithTheFunctionsOfSafari15JoinsAndAMistakeIsNotCalledAMissingConnection() throws Exception {
+        found("club.test");
+        Phone anna = phone(ColorScheme.LIGHT);
+        anna.page.addInitScript("""
+                delete AbortSignal.timeout; delete Array.prototype.at; delete Array.prototype.findLast;
+                delete window.BroadcastChannel; delete window.structuredClone; delete Object.hasOwn;""");
+        anna.join(club.invitation("Anna", "member"));
+
+        anna.page.addInitScript("delete Response.prototype.arrayBuffer");
+        anna.page.reload();
+
+        anna.sees("arrayBuffer is not a function");
+        assertThat(anna.page.locator("main").textContent()).doesNotContain("No connection");
+    }
+
+    @Test
+    void aBrowserThatCannotReadTheScriptsIsToldThatItIsTooOld() throws Exception {
+        found("club.test");
+        Phone anna = phone(ColorScheme.LIGHT);
+        anna.page.addInitScript("addEventListener('error', event => event.preventDefault())");
+        anna.page.route(
+                "**/kindling/client.js",
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setContentType("text/javascript")
+                        .setBody("syntax of a later year")));
+
+        anna.page.navigate(club.url("me"));
+
+        anna.sees("too old");
+    }
+
+    @Test
+    void aLinkStaysInTheAddressUntilItIsUsed() throws Exception {
+        found("club.test");
+        String link = club.invitation("Anna", "member");
+        Phone anna = phone(ColorScheme.LIGHT);
+        anna.page.navigate(link);
+        anna.tap("I already have 24 words");
+        assertThat(anna.page.url()).isEqualTo(link);
+        anna.page.navigate("about:blank");
+        anna.join(link);
+        assertThat(anna.page.url()).doesNotContain("#");
+        club.pay("Anna=10", "start");
+        anna.sees("10.00 EUR");
+        anna.tap("Receive");
+        String request = anna.field("Request for any").inputValue() + "&units=300&for=Cake";
+
+        Phone stranger = phone(ColorScheme.DARK);
+        stranger.page.navigate(request);
+        assertThat(stranger.field("Request").inputValue()).isEqualTo(request).isEqualTo(stranger.page.url());
+        stranger.inspect("elsewhere");
+
+        anna.page.navigate(request);
+        anna.tap("Review");
+        anna.page.reload();
+        anna.tap("Review", "Pay 3.00 EUR");
+        anna.isFinal("Cake");
+        assertThat(anna.page.url()).doesNotContain("#");
+        anna.page.goBack();
+        anna.page.waitForFunction("() => location.hash === ''");
+        anna.isFinal("Cake");
+    }
+
+    @Test
     void noLieOfAPeerIsShownAsVerified() throws Exception {
         found("club.test");
         Phone anna = phone(ColorScheme.LIGHT).join(club.invitation("Anna", "member"));

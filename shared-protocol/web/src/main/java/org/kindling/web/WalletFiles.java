@@ -16,10 +16,10 @@ public final class WalletFiles {
     public static final String PAGE = "index.html";
 
     private static final String WEBJARS = "/META-INF/resources/webjars/";
-    private static final String OWN = PAGE + " wallet.css manifest.json icon.svg worker.js kindling/words.txt";
+    private static final String OWN = PAGE + " wallet.css manifest.json icon.svg worker.js";
     private static final String PACKAGE =
             "addresses bytes client codec curve errors index keys members messages outbox peers proofs schema text"
-                    + " validators words";
+                    + " validators waiting wordlist words";
     private static final String WALLET =
             "cosign database decisions deeds documents dom home main migration more navigation pay receive recovery "
                     + "retry sharing start storage tabs treasurer wallet";
@@ -60,7 +60,9 @@ public final class WalletFiles {
 
     /** The word list of BIP 39, which wallet files share with the page. */
     public static List<String> words() {
-        return new String(read("kindling/words.txt").toArray(), StandardCharsets.US_ASCII)
+        String module = new String(read("kindling/wordlist.js").toArray(), StandardCharsets.US_ASCII);
+        return module.substring(module.indexOf('`') + 1, module.lastIndexOf('`'))
+                .strip()
                 .lines()
                 .toList();
     }

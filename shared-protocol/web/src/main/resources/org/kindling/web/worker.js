@@ -6,8 +6,10 @@ const HOST_MILLIS = 3_000;
 async function answer(request) {
   const cache = await caches.open('kindling-wallet');
   const kept = await cache.match(request);
+  const stop = new AbortController();
+  if (kept) setTimeout(() => stop.abort(), HOST_MILLIS);
   try {
-    const fresh = await fetch(request.url, kept && {signal: AbortSignal.timeout(HOST_MILLIS)});
+    const fresh = await fetch(request.url, {signal: stop.signal});
     if (fresh.ok) await cache.put(request, fresh.clone());
     return fresh.ok ? fresh : (kept ?? fresh);
   } catch {

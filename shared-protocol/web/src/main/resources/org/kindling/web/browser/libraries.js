@@ -3,8 +3,3 @@ import '../lib/nacl.js';
 import '../lib/sha256.js';
 
 export const {nacl, sha256} = /** @type {any} */ (globalThis);
-
-/** @param {URL} url */
-export async function readText(url) {
-  return (await fetch(url)).text();
-}

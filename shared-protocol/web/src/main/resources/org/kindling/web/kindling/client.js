@@ -2,11 +2,12 @@
 import {addressOf, addressText, entries, parseAddress} from './addresses.js';
 import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
 import {decode, encode} from './codec.js';
-import {check} from './errors.js';
+import {KindlingError, check} from './errors.js';
 import {credentialOf, missingSignatures, parseLink, signed, transactionId} from './messages.js';
-import {Peers, isRefusal, pause} from './peers.js';
+import {Peers, isRefusal} from './peers.js';
 import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
 import {checkedReference} from './text.js';
+import {pause, unlessAborted, within} from './waiting.js';
 
 /** @typedef {import('./codec.js').Message} Message */
 /** @typedef {import('./peers.js').Peer} Peer */
@@ -127,10 +128,8 @@ export class Client {
     this.#comparedMillis = Date.now();
     const learnt = this.peers.all[0].json('/v1/wallets').then(answer => this.peers.learn(answer.urls));
     const others = () => Promise.allSettled(this.peers.all.slice(1, 3).map(peer => this.#proveAt(peer, [], [])));
-    await Promise.race([
-      Promise.allSettled([learnt, this.peers.all.length > 1 ? others() : learnt.then(others)]),
-      new Promise(resolve => AbortSignal.timeout(COMPARISON_WAIT_MILLIS).addEventListener('abort', resolve))
-    ]);
+    const compared = Promise.allSettled([learnt, this.peers.all.length > 1 ? others() : learnt.then(others)]);
+    await within(COMPARISON_WAIT_MILLIS, () => compared).catch(() => undefined);
   }
 
   /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[]) => Promise<Proven>} */
@@ -260,7 +259,14 @@ export class Client {
    * @returns {AsyncGenerator<ProvenTransaction>}
    */
   async *watch({addresses = [], kinds = [], after, signal} = {}) {
-    let cursor = after ?? String((await this.prove([])).header.height);
+    /** @type {string} */
+    let cursor;
+    try {
+      cursor = after ?? String((await unlessAborted(this.prove([]), signal)).header.height);
+    } catch (error) {
+      if (signal?.aborted) return;
+      throw error;
+    }
     for (let failures = 1; !signal?.aborted; failures++) {
       const peer = this.peers.all[0];
       const query = new URLSearchParams({
@@ -269,23 +275,25 @@ export class Client {
         ...(kinds.length && {kind: kinds.join()})
       });
       try {
-        await this.#compare();
+        await unlessAborted(this.#compare(), signal);
         for await (const events of peer.events(`/v1/events/final?${query}`, signal)) {
           const ids = events.flatMap(event => (event.transaction ? [String(event.transaction.id)] : []));
           while (ids.length) {
-            for (const transaction of await this.#allFinal(ids.splice(0, TRANSACTIONS_MAX))) {
+            for (const transaction of await unlessAborted(this.#allFinal(ids.splice(0, TRANSACTIONS_MAX)), signal)) {
               check(compareCursors(transaction.cursor, cursor) > 0, 'forged', 'The peer repeats a transaction.');
               cursor = transaction.cursor;
               failures = 0;
               yield transaction;
+              if (signal?.aborted) return;
             }
           }
         }
       } catch (error) {
-        if (isRefusal(error) && failures >= this.peers.all.length) throw error;
         if (signal?.aborted) return;
+        const isLasting = isRefusal(error) || !(error instanceof KindlingError);
+        if (isLasting && failures >= this.peers.all.length) throw error;
         this.peers.leave(peer);
-        await pause(Math.min(100 * failures, 3_000));
+        await pause(Math.min(100 * failures, 3_000), signal);
       }
     }
   }

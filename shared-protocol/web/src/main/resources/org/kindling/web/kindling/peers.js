@@ -2,6 +2,7 @@
 import {base64, fromHex, hex, tagged, utf8} from './bytes.js';
 import {encode} from './codec.js';
 import {KindlingError, check} from './errors.js';
+import {pause, unlessAborted, unreachable, within} from './waiting.js';
 
 /**
  * @typedef {object} Identity who signs in to a private network
@@ -18,14 +19,34 @@ const SILENCE_MILLIS = 25_000;
 const EVENT_CHARACTERS_MAX = 1 << 20;
 const ORIGIN = /^https?:\/\/([a-z0-9.-]+|\[[0-9a-f:.]+])(:\d{1,5})?$/;
 
-/** @type {(millis: number) => Promise<void>} */
-export const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
-
 /**
  * Whether a peer has understood a request and said no.
  * @param {unknown} error
  */
 export const isRefusal = error => error instanceof KindlingError && [400, 403, 404, 422].includes(error.status);
+
+/**
+ * Only a failed transfer means that a peer is unreachable. Any other error keeps its own words.
+ * @type {<T>(transfer: Promise<T>) => Promise<T>}
+ */
+const transferred = transfer => transfer.catch(() => Promise.reject(unreachable()));
+
+/**
+ * What is no JSON object comes from something else than a peer, such as a proxy or the login page of a hotel.
+ * @type {(text: string) => any}
+ */
+function parsed(text) {
+  try {
+    const value = JSON.parse(text);
+    if (value && typeof value === 'object') return value;
+  } catch {
+    // Reported below.
+  }
+  throw unreachable();
+}
+
+/** @param {Response} response */
+const jsonOf = async response => parsed(await transferred(response.text()));
 
 /** One public listener. Nothing that it answers is verified here. */
 export class Peer {
@@ -40,15 +61,16 @@ export class Peer {
   }
 
   /** @type {(path: string, body?: object) => Promise<any>} */
-  async json(path, body) {
-    return (await this.#request(path, body, AbortSignal.timeout(ANSWER_MILLIS))).json();
+  json(path, body) {
+    return within(ANSWER_MILLIS, async signal => jsonOf(await this.#request(path, body, signal)));
   }
 
   /** @param {string} path */
-  async bytes(path) {
-    return new Uint8Array(
-      await (await this.#request(path, undefined, AbortSignal.timeout(ANSWER_MILLIS))).arrayBuffer()
-    );
+  bytes(path) {
+    return within(ANSWER_MILLIS, async signal => {
+      const response = await this.#request(path, undefined, signal);
+      return new Uint8Array(await transferred(response.arrayBuffer()));
+    });
   }
 
   /**
@@ -62,18 +84,19 @@ export class Peer {
     const abort = () => stop.abort();
     let timer = setTimeout(abort, ANSWER_MILLIS);
     signal?.addEventListener('abort', abort);
+    if (signal?.aborted) abort();
     try {
-      const reader = (await this.#request(path, undefined, stop.signal)).body?.getReader();
+      const reader = (await unlessAborted(this.#request(path, undefined, stop.signal), stop.signal)).body?.getReader();
       const decoder = new TextDecoder();
       for (let rest = ''; reader;) {
         clearTimeout(timer);
         timer = setTimeout(abort, SILENCE_MILLIS);
-        const {done, value} = await reader.read();
+        const {done, value} = await unlessAborted(transferred(reader.read()), stop.signal);
         clearTimeout(timer);
         check(!done && rest.length < EVENT_CHARACTERS_MAX, 'unreachable', 'The peer has closed the stream.');
         const lines = (rest + decoder.decode(value, {stream: true})).split('\n');
         rest = lines.pop() ?? '';
-        yield lines.filter(line => line.startsWith('data:')).map(line => JSON.parse(line.slice(5)));
+        yield lines.filter(line => line.startsWith('data:')).map(line => parsed(line.slice(5)));
       }
     } finally {
       clearTimeout(timer);
@@ -85,7 +108,7 @@ export class Peer {
   /** @type {(path: string, body: object | undefined, signal: AbortSignal) => Promise<Response>} */
   async #request(path, body, signal) {
     for (let isRepeated = false; ; isRepeated = true) {
-      const token = (this.#token ??= this.#signIn());
+      const token = (this.#token ??= within(ANSWER_MILLIS, limit => this.#signIn(limit)));
       try {
         return await this.#fetch(path, body, signal, await token);
       } catch (error) {
@@ -104,9 +127,9 @@ export class Peer {
     }
   }
 
-  async #signIn() {
-    const signal = AbortSignal.timeout(ANSWER_MILLIS);
-    const {challenge} = await (await this.#fetch('/v1/session', undefined, signal)).json();
+  /** @param {AbortSignal} signal */
+  async #signIn(signal) {
+    const {challenge} = await jsonOf(await this.#fetch('/v1/session', undefined, signal));
     if (!challenge) return '';
     const {fingerprint, key, credential} = this.#identity;
     if (!key)
@@ -121,19 +144,21 @@ export class Peer {
       signature: hex(signature),
       credential: credential && base64(encode('Credential', credential))
     };
-    return String((await (await this.#fetch('/v1/session', request, signal)).json()).token);
+    return String((await jsonOf(await this.#fetch('/v1/session', request, signal))).token);
   }
 
   /** @type {(path: string, body: object | undefined, signal: AbortSignal, token?: string) => Promise<Response>} */
   async #fetch(path, body, signal, token) {
-    const response = await fetch(this.url + path, {
+    const transfer = fetch(this.url + path, {
       signal,
-      redirect: 'error',
+      // Follows no redirect. With 'error', Node 20 forgets the signal at a garbage collection.
+      redirect: 'manual',
       headers: {...(token && {Authorization: `Bearer ${token}`}), ...(body && {'Content-Type': 'application/json'})},
       ...(body && {method: 'POST', body: JSON.stringify(body)})
     });
+    const response = await transferred(transfer);
     if (response.ok) return response;
-    const problem = await response.json();
+    const problem = await jsonOf(response);
     throw new KindlingError(String(problem.reason), String(problem.detail).slice(0, 300), response.status);
   }
 }
@@ -174,19 +199,20 @@ export class Peers {
   async any(call, patienceMillis) {
     const end = Date.now() + patienceMillis;
     for (let wait = 100; ; wait = Math.min(2 * wait, 2_000)) {
-      /** @type {KindlingError[]} */
-      const answers = [];
+      /** @type {unknown[]} */
+      const errors = [];
       for (const peer of this.all.slice()) {
         try {
           return await call(peer);
         } catch (error) {
-          if (error instanceof KindlingError) answers.push(error);
+          errors.push(error);
           this.leave(peer);
         }
       }
-      const failure = answers.find(error => !isRefusal(error)) ?? answers[0];
-      if (isRefusal(failure) || Date.now() >= end)
-        throw failure ?? new KindlingError('unreachable', 'No peer answers.');
+      const telling = errors.filter(error => !(error instanceof KindlingError && error.code === 'unreachable'));
+      const answers = telling.filter(error => error instanceof KindlingError);
+      const failure = answers.find(error => !isRefusal(error)) ?? answers[0] ?? telling[0] ?? unreachable();
+      if (isRefusal(failure) || Date.now() >= end) throw failure;
       await pause(wait);
     }
   }

@@ -3,13 +3,12 @@ import {regroup} from './addresses.js';
 import {bigEndian, concat, random, sha256, utf8} from './bytes.js';
 import {check} from './errors.js';
 import {Key} from './keys.js';
-import {nacl, readText} from './libraries.js';
+import {nacl} from './libraries.js';
+import {WORDS} from './wordlist.js';
 
 const COUNT = 24;
 const ROUNDS = 2048;
 const PATH = [44, 19268, 0];
-
-const list = async () => (await readText(new URL('words.txt', import.meta.url))).trim().split(/\s+/);
 
 /** @type {(key: Uint8Array, message: Uint8Array) => Uint8Array} */
 function hmacSha512(key, message) {
@@ -21,9 +20,8 @@ function hmacSha512(key, message) {
 
 /** @param {Uint8Array} [entropy] 32 bytes; random if left out */
 export async function newWords(entropy = random(32)) {
-  const words = await list();
   return regroup([...entropy, sha256(entropy)[0]], 8, 11)
-    .map(index => words[index])
+    .map(index => WORDS[index])
     .join(' ');
 }
 
@@ -39,14 +37,13 @@ export async function parseWords(text) {
       ? numbered.sort((a, b) => Number(a[1]) - Number(b[1])).map(found => found[2])
       : (plain.match(/\p{L}+/gu) ?? []);
   check(typed.length === COUNT, 'bad-words', `A wallet has ${COUNT} words, and these are ${typed.length}.`);
-  const words = await list();
   const indexes = typed.map(start =>
-    words.findIndex(word => (start.length < 4 ? word === start : word.startsWith(start)))
+    WORDS.findIndex(word => (start.length < 4 ? word === start : word.startsWith(start)))
   );
   check(!indexes.includes(-1), 'bad-words', `Word ${indexes.indexOf(-1) + 1} is not one of the possible words.`);
   const bytes = regroup(indexes, 11, 8);
   check(sha256(bytes.slice(0, 32))[0] === bytes[32], 'bad-words', 'One word is wrong, or two are in the wrong order.');
-  return indexes.map(index => words[index]).join(' ');
+  return indexes.map(index => WORDS[index]).join(' ');
 }
 
 /** @param {string} text */

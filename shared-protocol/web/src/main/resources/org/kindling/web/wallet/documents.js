@@ -120,7 +120,10 @@ export function checkScreen(fingerprint = '') {
       address: address => addressText(rules.addressPrefix, address),
       amount: units => amountText(rules.unit ?? {symbol: '', decimals: 0}, units)
     });
-    const name = transactions.map(each => nameIn(each.body, body.sender)).findLast(Boolean);
+    const name = transactions
+      .map(each => nameIn(each.body, body.sender))
+      .filter(Boolean)
+      .pop();
     open({
       title: isFinal ? 'The proof is valid' : 'Not proven',
       content: [

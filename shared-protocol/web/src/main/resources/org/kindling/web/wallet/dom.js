@@ -2,7 +2,13 @@
 import {KindlingError, printable} from '../kindling/index.js';
 
 /** @typedef {Node | string | false | undefined} Child */
-/** @typedef {{title: string, content: Child[], onChange?: () => void}} Screen */
+/**
+ * @typedef {object} Screen
+ * @property {string} title
+ * @property {Child[]} content
+ * @property {() => void} [onChange]
+ * @property {string} [link] a link that is not used yet; its fragment stays in the address while the screen is open
+ */
 
 /** Two taps within this distance and time are one tap, repeated. */
 const FINGER_PIXELS = 40;
@@ -122,7 +128,14 @@ export const choice = options =>
 /** @param {number} millis */
 export const when = millis => new Date(millis).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
 
+/** A reload, or “Open in browser” of a messenger, takes the present address. */
+function showAddress() {
+  const link = screens.find(screen => screen.link)?.link ?? '';
+  history.replaceState(history.state, '', location.pathname + link.replace(/^[^#]*/, ''));
+}
+
 function render() {
+  showAddress();
   const {title, content} = screens[screens.length - 1];
   const heading = h('h1', {tabindex: '-1'}, title);
   const back = screens.length > 1 && button('←', () => history.back(), 'back');
@@ -144,12 +157,12 @@ export function open(screen) {
 /** @param {Screen} screen in place of all others */
 export function restart(screen) {
   screens = [screen];
-  history.replaceState({depth: 1}, '', location.pathname);
+  history.replaceState({depth: 1}, '');
   render();
 }
 
 /** Lets the present screen show new data. */
-export const changed = () => screens.at(-1)?.onChange?.();
+export const changed = () => screens[screens.length - 1]?.onChange?.();
 
 addEventListener('click', tap => {
   if (tap.detail > 0) lastTap = tap;
@@ -159,5 +172,7 @@ addEventListener('popstate', event => {
   if (event.state && screens.length > 1) {
     screens = screens.slice(0, Math.min(event.state.depth, screens.length - 1));
     render();
+  } else if (event.state && screens.length) {
+    showAddress();
   }
 });

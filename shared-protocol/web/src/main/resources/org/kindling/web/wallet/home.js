@@ -12,12 +12,15 @@ import {recoveryWarning} from './recovery.js';
 /** @typedef {import('./dom.js').Child} Child */
 
 const STATES = {
-  waiting: 'Waiting for a connection',
+  waiting: 'Waiting',
   pending: 'Pending',
   refused: 'Refused',
   expired: 'Not made',
   unproven: 'Not confirmed. Look at your balance before you repeat it'
 };
+
+/** @param {unknown} failure */
+const isOffline = failure => failure instanceof KindlingError && failure.code === 'unreachable';
 
 /** @type {(wallet: Wallet, body: import('../kindling/codec.js').Message, ...rest: Child[]) => HTMLElement} */
 function line(wallet, body, ...rest) {
@@ -35,7 +38,8 @@ function line(wallet, body, ...rest) {
 
 /** @type {(wallet: Wallet, entry: import('../kindling/outbox.js').Entry) => HTMLElement} */
 function unsettled(wallet, entry) {
-  const state = entry.state === 'waiting' && !wallet.failure ? 'Sending' : STATES[entry.state];
+  const waiting = !wallet.failure ? 'Sending' : isOffline(wallet.failure) && 'Waiting for a connection';
+  const state = (entry.state === 'waiting' && waiting) || STATES[entry.state];
   return line(
     wallet,
     {...transactionOf(entry).body, sender: fromHex(entry.sender)},
@@ -48,9 +52,10 @@ function unsettled(wallet, entry) {
 /** @type {(wallet: Wallet) => {text: string, style: string}} */
 function status({failure, isFresh, stored: {proven, needsLink}, client}) {
   if (failure) {
-    const isOffline = failure instanceof KindlingError && failure.code === 'unreachable';
     const remedy = needsLink && !sentence(failure).includes('link') ? ' Ask a member for a new link, and open it.' : '';
-    const why = isOffline ? 'No connection. Payments wait here until there is one.' : sentence(failure) + remedy;
+    const why = isOffline(failure)
+      ? 'No connection. Payments wait here until there is one.'
+      : sentence(failure) + remedy;
     return {text: `${why}${proven ? ` This is the balance of ${when(proven.timeMillis)}.` : ''}`, style: 'bad'};
   }
   if (!isFresh || !proven) return {text: 'Checking…', style: 'quiet'};
@@ -84,7 +89,8 @@ export function homeScreen(wallet, onSwitch) {
       history.map(each => each.id),
       members.map(member => member.name),
       proven?.recoveryDue,
-      !wallet.failure
+      !wallet.failure,
+      isOffline(wallet.failure)
     ]);
     older.hidden = !wallet.older;
     if (content === shown) return;

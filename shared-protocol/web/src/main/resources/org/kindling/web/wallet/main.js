@@ -5,7 +5,7 @@ import {homeScreen} from './home.js';
 import {migrate} from './migration.js';
 import {setHome} from './navigation.js';
 import {payScreen} from './pay.js';
-import {backUp, joinScreen, startScreen} from './start.js';
+import {backUpScreen, elsewhereScreen, joinScreen, startScreen} from './start.js';
 import * as storage from './storage.js';
 import {Wallet} from './wallet.js';
 import '../lib/qr.js';
@@ -13,8 +13,11 @@ import '../lib/qr.js';
 /** @type {Wallet | undefined} */
 let wallet;
 
-/** Shows the wallet that was used last. */
-function start() {
+/**
+ * Shows the wallet that was used last.
+ * @param {string} [request] for a payment
+ */
+function start(request) {
   wallet?.close();
   const [fingerprint] = storage.networks();
   const opened = (wallet = fingerprint ? new Wallet(fingerprint, update) : undefined);
@@ -22,12 +25,14 @@ function start() {
   setHome(() => restart(homeScreen(opened, start)));
   if (opened.stored.isBackedUp) {
     opened.run();
-    return restart(homeScreen(opened, start));
+    restart(homeScreen(opened, start));
+    return request && open({...payScreen(opened, request), link: request});
   }
-  return backUp(opened.stored.words, async () => {
+  const screen = backUpScreen(opened.stored.words, async () => {
     await opened.store(() => ({isBackedUp: true}));
-    start();
+    start(request);
   });
+  return restart({...screen, link: request});
 }
 
 /** Shows what is stored. Another tab may have removed the wallet, or opened another account. */
@@ -36,10 +41,10 @@ function update() {
   else changed();
 }
 
-/** @param {string} fingerprint */
-function use(fingerprint) {
+/** @type {(fingerprint: string, request?: string) => void} */
+function use(fingerprint, request) {
   storage.use(fingerprint);
-  start();
+  start(request);
 }
 
 /** @param {string} text a link to join or to pay */
@@ -47,18 +52,12 @@ async function follow(text) {
   if (text.includes('#pay=')) {
     const network = new URLSearchParams(text.slice(text.indexOf('#') + 1)).get('network') ?? '-';
     const known = storage.networks().find(fingerprint => fingerprint.startsWith(network));
-    if (!known) {
-      return restart(
-        startScreen(follow, 'This request is for a wallet that is not here. Paste it under “Pay” in yours.')
-      );
-    }
-    use(known);
-    return wallet?.stored.isBackedUp && open(payScreen(wallet, text));
+    return known ? use(known, text) : restart(elsewhereScreen(text));
   }
   const link = parseLink(text);
   const fingerprint = hex(link.fingerprint);
   const stored = storage.read(fingerprint);
-  if (!stored) return restart(joinScreen(text, use));
+  if (!stored) return restart({...joinScreen(text, use), link: text});
   wallet?.close();
   const client = renewed(stored.client, link);
   await storage.update(fingerprint, now => {
@@ -97,6 +96,7 @@ async function route() {
     const notice = sentence(error);
     restart({
       title: 'Kindling wallet',
+      link: href,
       content: [h('p', {class: 'bad', role: 'alert'}, notice), h('a', {href: '.'}, 'Continue')]
     });
   }
@@ -112,7 +112,8 @@ async function install() {
   await (await caches.open('kindling-wallet')).addAll([...new Set([location.origin + location.pathname, ...loaded])]);
 }
 
-addEventListener('hashchange', () => location.hash && route());
+// An entry of the history with a state was made by this page, and its link was followed before.
+addEventListener('hashchange', () => location.hash && !history.state && route());
 addEventListener('online', () => wallet?.refresh());
 storage.onChange(update);
 document.addEventListener('visibilitychange', () => document.hidden || wallet?.refresh());

@@ -1,20 +1,19 @@
 // Before there is a wallet: the link, new or old words, and their backup.
 import {Client, check, hex, keyOfWords, newWords, parseLink, parseWords, shownName} from '../kindling/index.js';
 import {checkScreen} from './documents.js';
-import {VERBATIM, button, field, form, h, open, p, restart} from './dom.js';
+import {VERBATIM, button, field, form, h, open, p} from './dom.js';
 import {migrate} from './migration.js';
-import {scanner} from './sharing.js';
+import {scanner, shared} from './sharing.js';
 import * as storage from './storage.js';
 
 /** @typedef {import('./dom.js').Screen} Screen */
 
-/** @type {(onText: (text: string) => unknown, notice?: string) => Screen} */
-export function startScreen(onText, notice) {
+/** @type {(onText: (text: string) => unknown) => Screen} */
+export function startScreen(onText) {
   const link = h('textarea', {...VERBATIM, rows: '3', required: ''});
   return {
     title: 'Kindling wallet',
     content: [
-      notice && h('p', {class: 'bad', role: 'alert'}, notice),
       p('To begin, open the link that your treasurer gave you, or scan its code with the camera.'),
       scanner(onText),
       form('Continue', () => onText(link.value), field('Or paste the link here', link)),
@@ -22,6 +21,17 @@ export function startScreen(onText, notice) {
     ]
   };
 }
+
+/** @type {(request: string) => Screen} */
+export const elsewhereScreen = request => ({
+  title: 'Kindling wallet',
+  link: request,
+  content: [
+    p('This request is for a wallet that is not in this browser. Copy it, and paste it under “Pay” in yours.'),
+    shared(request, 'Request'),
+    h('a', {href: '.'}, 'Continue without it')
+  ]
+});
 
 /** @type {(text: string, onDone: (fingerprint: string) => void) => Screen} */
 export function joinScreen(text, onDone) {
@@ -70,8 +80,8 @@ export function joinScreen(text, onDone) {
 /** @param {string} words */
 export const wordList = words => h('ol', {class: 'card words'}, ...words.split(' ').map(word => h('li', {}, word)));
 
-/** @type {(words: string, onDone: () => unknown) => void} */
-export function backUp(words, onDone) {
+/** @type {(words: string, onDone: () => unknown) => Screen} */
+export function backUpScreen(words, onDone) {
   const [first, second] = crypto.getRandomValues(new Uint8Array(2));
   const asked = [first % 12, 12 + (second % 12)].map(index => ({
     index,
@@ -88,7 +98,7 @@ export function backUp(words, onDone) {
     return onDone();
   };
   const test = form('Confirm', confirm, ...asked.map(({index, input}) => field(`Word ${index + 1}`, input)));
-  restart({
+  return {
     title: 'Write down these words',
     content: [
       p(
@@ -98,5 +108,5 @@ export function backUp(words, onDone) {
       wordList(words),
       button('I have written them down', () => open({title: 'Check your paper', content: [test]}), 'main')
     ]
-  });
+  };
 }

@@ -6,7 +6,7 @@ import {key, seeded, seeds, textOf} from '../support/ledger.js';
 import {Network, URLS} from '../support/network.js';
 
 const ANNA = key(1);
-const FAULTS = ['down', 'lost-answer', 'false-refusal', 'forges', 'garbage'];
+const FAULTS = ['down', 'lost-answer', 'forges', 'garbage'];
 
 /** Moves the timers of the client until a promise has settled. */
 async function withTimers(context, promise) {

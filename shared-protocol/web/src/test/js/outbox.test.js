@@ -216,7 +216,7 @@ for (const seed of seeds(12)) {
     const household = new Household(network);
     const [phone, laptop] = [new Disk(network), new Disk(network)];
     const tabs = [phone, phone, phone, laptop].map(disk => household.open(disk));
-    const ordered = [];
+    const [ordered, faults] = [[], []];
 
     for (let step = 0; step < 400; step++) {
       const [chance, index] = [random(100), random(tabs.length)];
@@ -231,7 +231,9 @@ for (const seed of seeds(12)) {
       } else if (chance < 15) {
         disk.entries.forEach(entry => disk.repeatIfRefused(entry));
       } else {
-        await household.step(tabs[index], FAULTS[random(4 * FAULTS.length)]);
+        // A fault lasts for a while, so that it also hits all peers in a row.
+        if (!random(4)) faults[index] = FAULTS[random(2 * FAULTS.length)];
+        await household.step(tabs[index], faults[index]);
       }
     }
     await household.finish(tabs);

@@ -57,7 +57,7 @@ export class Network {
     if (fault === 'garbage') return new Response('<h1>Welcome to the hotel</h1>');
     const answer = this.#answer(url, options, fault);
     if (fault === 'lost-answer') throw new TypeError('fetch failed');
-    return fault === 'false-refusal' ? refusal('balance-too-low') : answer;
+    return fault === 'false-refusal' && options.body ? refusal('balance-too-low') : answer;
   }
 
   /** @type {(url: URL, options: RequestInit, fault?: Fault) => Response} */

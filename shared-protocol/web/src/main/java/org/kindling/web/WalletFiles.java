@@ -18,8 +18,8 @@ public final class WalletFiles {
     private static final String WEBJARS = "/META-INF/resources/webjars/";
     private static final String OWN = PAGE + " wallet.css manifest.json icon.svg worker.js";
     private static final String PACKAGE =
-            "addresses bytes client codec curve errors index keys members messages outbox peers proofs schema text"
-                    + " validators waiting wordlist words";
+            "addresses bytes client codec curve errors index keys mail members messages outbox peers proofs schema"
+                    + " text validators waiting wordlist words";
     private static final String WALLET =
             "cosign database decisions deeds documents dom home main migration more navigation pay receive recovery "
                     + "retry sharing start storage tabs treasurer wallet";

@@ -1,8 +1,9 @@
 // What is signed, and the texts in which links and half-signed messages travel between people.
 import {base64Url, concat, equal, fromBase64, hex, tagged} from './bytes.js';
 import {decode, encode} from './codec.js';
-import {check} from './errors.js';
+import {KindlingError, check} from './errors.js';
 import {Key, areSigned} from './keys.js';
+import {candidates} from './mail.js';
 
 /** @typedef {import('./codec.js').Message} Message */
 
@@ -36,6 +37,16 @@ export function signed({body, approvals = []}, key) {
 /** @param {Message} transaction */
 export const missingSignatures = ({body, approvals}) => (body.signers ? body.signers.needed - approvals.length : 0);
 
+/** @type {<T>(read: () => T) => T | undefined} */
+function unlessUnreadable(read) {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof KindlingError) return undefined;
+    throw error;
+  }
+}
+
 /** @param {Uint8Array} content */
 const withChecksum = content => concat([content, tagged('wallet-link', content).slice(0, 4)]);
 
@@ -45,13 +56,11 @@ const withChecksum = content => concat([content, tagged('wallet-link', content).
  */
 export function parseLink(text) {
   check(!/^\s*kindling:/.test(text), 'bad-link', 'This invitation is for a computer. Ask for one for a phone.');
-  const bytes = fromBase64(/#join=([\w-]+)/.exec(text)?.[1] ?? '');
-  check(
-    equal(withChecksum(bytes.slice(0, -4)), bytes),
-    'bad-link',
-    'This is no wallet link, or it was cut or changed.'
-  );
-  return decode('WalletLink', bytes.slice(0, -4));
+  for (const {value} of candidates(text, /#join/g)) {
+    const bytes = unlessUnreadable(() => fromBase64(value));
+    if (bytes && equal(withChecksum(bytes.slice(0, -4)), bytes)) return decode('WalletLink', bytes.slice(0, -4));
+  }
+  throw new KindlingError('bad-link', 'This is no wallet link, or it was cut or changed.');
 }
 
 /** @type {(link: Message, page?: string) => string} */
@@ -76,17 +85,18 @@ export const requestText = transaction => `kindling-transaction:${base64Url(enco
 export const decisionText = change => `kindling-decision:${base64Url(encode('MemberChange', change))}`;
 
 /**
- * Reads a text of {@link requestText} or {@link decisionText}, and checks its signatures.
+ * Reads the first text of {@link requestText} or {@link decisionText} in a message whose signatures are right.
  * @param {string} text
  * @returns {Promise<{transaction?: Message, change?: Message}>}
  */
 export async function parseRequest(text) {
-  const [, kind, content] = /kindling-(transaction|decision):([\w-]+)/.exec(text.replace(/\r?\n[> ]*/g, '')) ?? [];
-  check(kind, 'bad-request', 'Paste the whole text that begins with kindling-transaction: or kindling-decision:.');
-  const message = decode(kind === 'decision' ? 'MemberChange' : 'Transaction', fromBase64(content));
-  const damaged = 'This text was cut or changed. Ask its sender for a new copy.';
-  check(message.approvals.length && (message.content ?? message.body?.signers), 'bad-request', damaged);
-  const digest = message.content ? changeDigest(message.content) : transactionId(message.body);
-  check(await areSigned(message.approvals, digest), 'bad-request', damaged);
-  return message.content ? {change: message} : {transaction: message};
+  let advice = 'Paste the whole text that begins with kindling-transaction: or kindling-decision:.';
+  for (const {found, value} of candidates(text, /kindling-(?:transaction|(decision)):/gi)) {
+    advice = 'This text was cut or changed. Ask its sender for a new copy.';
+    const message = unlessUnreadable(() => decode(found[1] ? 'MemberChange' : 'Transaction', fromBase64(value)));
+    if (!message?.approvals.length || !(message.content ?? message.body?.signers)) continue;
+    const digest = message.content ? changeDigest(message.content) : transactionId(message.body);
+    if (await areSigned(message.approvals, digest)) return message.content ? {change: message} : {transaction: message};
+  }
+  throw new KindlingError('bad-request', advice);
 }

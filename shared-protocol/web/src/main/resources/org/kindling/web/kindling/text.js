@@ -1,4 +1,4 @@
-// Amounts and names as people write them; the rules are those of the commands.
+// Amounts and names as people write them.
 import {check} from './errors.js';
 
 /** @typedef {{symbol: string, decimals: number}} Unit */
@@ -7,6 +7,9 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
 const FIRST_STAND_IN = 0xe01ef;
 /** Joiners and tags, which a stored name has as variation selectors. */
 const REPLACED = [0x200c, 0x200d, 0x180e, ...Array.from({length: 80}, (_, i) => 0xe0030 + i)];
+const PLAIN = /^(?<whole>\d{0,16})(?:(?<point>[.,])(?<fraction>\d{0,16}))?$/;
+/** Groups of three digits, whose separator is not that of the decimals. */
+const GROUPED = /^(?<whole>[1-9]\d{0,2}([., ])\d{3}(?:\2\d{3}){0,4})(?:(?!\2)[.,](?<fraction>\d{0,16}))?$/;
 
 /** @type {(unit: Unit, units: number) => string} */
 export function amountNumber({decimals}, units) {
@@ -17,20 +20,53 @@ export function amountNumber({decimals}, units) {
 /** @type {(unit: Unit, units: number) => string} */
 export const amountText = (unit, units) => `${amountNumber(unit, units)} ${unit.symbol}`.trim();
 
-/** @type {(unit: Unit, text: string) => number} */
+/**
+ * Removes the symbol of the unit, or the sign of that currency.
+ * @type {(symbol: string, text: string) => string}
+ */
+function withoutUnit(symbol, text) {
+  const currency = {style: 'currency', currency: symbol, currencyDisplay: 'narrowSymbol'};
+  const parts = /^[A-Z]{3}$/.test(symbol)
+    ? new Intl.NumberFormat('en', /** @type {{}} */ (currency)).formatToParts(1)
+    : [];
+  const names = [
+    symbol,
+    symbol.toLowerCase(),
+    ...parts.flatMap(part => (part.type === 'currency' ? [part.value] : []))
+  ];
+  const [after, before] = [names.find(name => text.endsWith(name)), names.find(name => text.startsWith(name))];
+  return (after ? text.slice(0, -after.length) : text.slice(before?.length)).trim();
+}
+
+/** Unicode has the digits of each script in a row, from 0 to 9. @param {string} digit */
+function digitValue(digit) {
+  const code = digit.codePointAt(0) ?? 0;
+  let first = code;
+  while (/\p{Nd}/u.test(String.fromCodePoint(first - 1))) first--;
+  return String((code - first) % 10);
+}
+
+/**
+ * Reads `25.50`, `,5`, `25.-`, `€25`, `1.234,50`, `1 234.50` and the digits of any script. Refuses `1,000`.
+ * @type {(unit: Unit, text: string) => number}
+ */
 export function parseAmount({symbol, decimals}, text) {
-  const typed = text.trim();
-  const number = typed.endsWith(symbol) ? typed.slice(0, typed.length - symbol.length).trim() : typed;
-  const [, whole, separator, fraction = ''] = /^(\d{1,16})(?:([.,])(\d{1,16}))?$/.exec(number) ?? [];
+  const number = withoutUnit(symbol, text.replace(/[\u200e\u200f\u061c]/g, '').trim())
+    .replace(/\p{Nd}/gu, digitValue)
+    .replace(/[\u066b\uff0e]/g, '.')
+    .replace(/\uff0c/g, ',')
+    .replace(/[\p{Zs}'\u2019\u066c]/gu, ' ')
+    .replace(/([.,])[-\u2013\u2014]{1,2}$/, '$1');
+  const {whole = '', point, fraction = ''} = (PLAIN.exec(number) ?? GROUPED.exec(number))?.groups ?? {};
   const example = decimals ? '1250.5' : '1250';
-  check(whole, 'bad-amount', `Write the amount as in ${example}.`);
+  check(whole || fraction, 'bad-amount', `Write the amount as in ${example}.`);
   check(
-    fraction.length !== 3 || (separator === '.' && decimals >= 3),
+    !point || fraction.length !== 3 || (point === '.' && decimals >= 3),
     'bad-amount',
     `${number} is ambiguous. Write it without a separator of thousands, as in ${example}.`
   );
   check(fraction.length <= decimals, 'bad-amount', `Amounts have ${decimals ? `at most ${decimals}` : 'no'} decimals.`);
-  const units = Number(whole + fraction.padEnd(decimals, '0'));
+  const units = Number(whole.replace(/\D/g, '') + fraction.padEnd(decimals, '0'));
   check(Number.isSafeInteger(units), 'bad-amount', 'This amount is too large.');
   return units;
 }

@@ -88,8 +88,8 @@ function renewed(saved, link) {
 async function route() {
   const {hash, href} = location;
   try {
-    await storage.load();
     await migrate();
+    await storage.load();
     if (/^#(join|pay)=/.test(hash)) await follow(href);
     else start();
   } catch (error) {

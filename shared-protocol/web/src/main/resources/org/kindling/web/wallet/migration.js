@@ -60,6 +60,7 @@ async function finishMove(fingerprint) {
  */
 export async function migrate() {
   for (const fingerprint of new Set([...fingerprints(MOVING), ...fingerprints(EARLIER)])) {
+    await storage.load();
     await finishMove(fingerprint);
     const earlier = parsed(localStorage.getItem(EARLIER + fingerprint));
     const isFree = localStorage.getItem(MOVING + fingerprint) === null;

@@ -198,8 +198,8 @@ export class Wallet {
   }
 
   async #synchronise() {
-    await storage.load();
     await migrate();
+    await storage.load();
     await this.#prove();
     const before = this.stored.outbox.length;
     await this.outbox.flush(transaction => this.#keep([transaction]));

@@ -78,12 +78,12 @@ export function button(label, action, style = '') {
 }
 
 /**
- * The button for what cannot be taken back. It appears away from the finger, and ignores a repeated tap that hits it
- * all the same, as when a closing keyboard moves the page.
- * @type {(label: string, action: () => unknown) => HTMLButtonElement}
+ * The button for what cannot be taken back. It ignores a repeated tap, and the main one also appears away from the
+ * finger, unless a closing keyboard moves the page.
+ * @type {(label: string, action: () => unknown, style?: string) => HTMLButtonElement}
  */
-export function confirmation(label, action) {
-  const element = h('button', {type: 'button', class: 'main confirmation'}, label);
+export function confirmation(label, action, style = 'main') {
+  const element = h('button', {type: 'button', class: `${style} confirmation`}, label);
   element.addEventListener('click', tap => isRepeated(tap) || act(element, action));
   return element;
 }
@@ -96,7 +96,7 @@ const isRepeated = tap =>
   Math.hypot(tap.screenX - lastTap.screenX, tap.screenY - lastTap.screenY) < FINGER_PIXELS;
 
 function avoidFinger() {
-  const element = document.querySelector('.confirmation');
+  const element = document.querySelector('.main.confirmation');
   if (!(element instanceof HTMLElement) || !lastTap) return;
   element.style.marginTop = '';
   const {top, bottom} = element.getBoundingClientRect();

@@ -2,7 +2,7 @@
 import {KindlingError, decode, fromBase64, fromHex, isOpen, transactionOf} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
-import {button, fill, h, open, p, sentence, when} from './dom.js';
+import {button, confirmation, fill, h, open, p, sentence, when} from './dom.js';
 import {moreScreen} from './more.js';
 import {payScreen} from './pay.js';
 import {receiveScreen} from './receive.js';
@@ -45,7 +45,7 @@ function unsettled(wallet, entry) {
     {...transactionOf(entry).body, sender: fromHex(entry.sender)},
     p(entry.reason ? `${state}: ${entry.reason}` : state, isOpen(entry) ? 'quiet' : 'bad'),
     (!isOpen(entry) || (!entry.id && Boolean(wallet.failure))) &&
-      button(isOpen(entry) ? 'Cancel' : 'Dismiss', () => wallet.outbox.hide(entry.ticket))
+      confirmation(isOpen(entry) ? 'Cancel' : 'Dismiss', () => wallet.outbox.hide(entry.ticket), '')
   );
 }
 

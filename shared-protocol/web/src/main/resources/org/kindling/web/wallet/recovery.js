@@ -1,6 +1,6 @@
 // Recovery by the administrators, and signing for another account.
 import {accountIn, addressOf, check, entries, fromHex, hex, recipient} from '../kindling/index.js';
-import {VERBATIM, button, choice, facts, field, form, h, p, when} from './dom.js';
+import {VERBATIM, button, choice, confirmation, facts, field, form, h, p, when} from './dom.js';
 import {signAndPassOn} from './pay.js';
 import {shared} from './sharing.js';
 import * as storage from './storage.js';
@@ -58,7 +58,8 @@ export async function recoveryScreen(wallet) {
           ' stop them until the time is over.'
       ),
       facts([['Now', present ? `They can, after ${present} days.` : 'They cannot.']]),
-      form('Save', () => setRecovery(wallet, Number(days.value) * DAY_MILLIS), field('Allow a recovery', days))
+      field('Allow a recovery', days),
+      confirmation('Save', () => setRecovery(wallet, Number(days.value) * DAY_MILLIS))
     ]
   };
 }

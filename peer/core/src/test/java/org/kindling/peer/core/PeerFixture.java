@@ -148,6 +148,10 @@ public final class PeerFixture {
 
     /** The peer after a restart, with the entries from its disk. */
     public PeerFixture restarted(long laterMillis) {
+        return restarted(laterMillis, RecoveredState.Signatures.ON_DISK);
+    }
+
+    public PeerFixture restarted(long laterMillis, RecoveredState.Signatures signatures) {
         Map<Hash, Block> blocks = new LinkedHashMap<>();
         Optional<LastFinal> last = Optional.empty();
         LastSigned signed = LastSigned.NOTHING;
@@ -170,7 +174,8 @@ public final class PeerFixture {
                 1_000,
                 signed,
                 last,
-                certificates);
+                certificates,
+                signatures);
         PeerFixture next = new PeerFixture(
                 spec,
                 now + laterMillis,

@@ -45,9 +45,20 @@ public final class Advice {
         if (!own.isEmpty() || !view.finality().isStalled() || isShutOut) {
             return own;
         }
+        if (lacksBlockOfCapsule(view)
+                && view.presence(view.ownValidator().key()).isValidator()) {
+            return steps(Kind.LINK, Kind.TAKE_OVER);
+        }
         boolean isResuming = !view.sync().isCaughtUp() && !view.links().isEmpty()
                 || view.turnout(0).votedLately() > 2.0 / 3;
         return isResuming ? steps(Kind.WAIT) : forStall(view);
+    }
+
+    /** Whether this peer is not caught up, although its links have nothing more. */
+    private static boolean lacksBlockOfCapsule(PeerView view) {
+        return !view.sync().isCaughtUp()
+                && !view.links().isEmpty()
+                && !view.sync().target().isAbove(view.sync().height());
     }
 
     private static List<Remedy> forOwnValidator(PeerView view, long nowMillis) {

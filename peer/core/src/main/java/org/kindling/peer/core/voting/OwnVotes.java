@@ -237,7 +237,7 @@ public final class OwnVotes {
     }
 
     private void updateHistory(long nowMillis) {
-        boolean isComplete = history.completes(guard.signed(), nowMillis);
+        boolean isComplete = history.completes(guard.signed(), !clock.lacksWitness(), nowMillis);
         if (isComplete) {
             guard.closeHistory();
             persistSigned();

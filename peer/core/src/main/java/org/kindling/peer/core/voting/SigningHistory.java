@@ -136,9 +136,10 @@ public final class SigningHistory {
      * Looks once per slot whether the history is complete.
      *
      * @param known what the key has signed, as far as it is known
+     * @param isTimeTrusted false while the clock may be far ahead; the start would then count as signed until that time
      * @return whether it has become complete
      */
-    boolean completes(LastSigned known, long nowMillis) {
+    boolean completes(LastSigned known, boolean isTimeTrusted, long nowMillis) {
         Slot now = spec.slotAt(nowMillis);
         if (isComplete || !now.isAfter(checked)) {
             return false;
@@ -147,7 +148,7 @@ public final class SigningHistory {
         if (isFetching(nowMillis) || needsLink() || isFirstLinkPending(nowMillis)) {
             calm = now;
         }
-        if (!isMissing()) {
+        if (!isMissing() || !isTimeTrusted) {
             return false;
         }
         if (witnessed.equals(Slot.GENESIS) && isWitnessed()) {

@@ -16,6 +16,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.PeerFixture;
 
 /** The only validator finds its clock far beyond its newest block. */
@@ -49,6 +50,15 @@ final class TimeWitnessTest {
         confirm(later, OptionalLong.of(later.now));
         assertThat(signedWithin(10, later)).isNotEmpty();
         assertThat(advice(later)).isEmpty();
+    }
+
+    @Test
+    void aTakeOverWithAClockFarAheadLeavesNothingBehind() {
+        PeerFixture ahead = running(before.restarted(YEAR, RecoveredState.Signatures.ABANDONED));
+        ahead.pass(120_000);
+        assertThat(signedWithin(20, ahead)).isEmpty();
+
+        assertThat(signedWithin(10, running(ahead.restarted(-YEAR)))).isNotEmpty();
     }
 
     @Test

@@ -53,6 +53,28 @@ final class TakeOverIT {
         }
     }
 
+    @Test
+    void aDirectoryThatHasVotedWithAnotherKeyWaitsAlsoAfterARestart() throws IOException {
+        try (Club club = new Club(directory)) {
+            club.join("Anna");
+            club.awaitContact("Anna", "synced");
+            succeeded(club.admin("member", "promote", "Anna", "--role", "validator", "--wait", "final"));
+            succeeded(club.admin("member", "promote", "Anna", "--role", "member", "--wait", "final"));
+            club.awaitFinality("Anna");
+            club.awaitFinality("Anna");
+            club.stop("Anna");
+            club.stop("me");
+
+            for (int start = 0; start < 2; start++) {
+                club.start("Anna", validator("Anna"));
+                Patience.until(
+                        "status asks for --take-over",
+                        () -> club.at("Anna", "status").out().contains("--take-over"));
+                club.stop("Anna");
+            }
+        }
+    }
+
     private PeerOptions validator(String name) {
         Path wallet = directory.resolve("club/validator-1.wallet");
         return PeerOptions.in(directory.resolve(name))

@@ -30,10 +30,12 @@ import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.peer.shell.disk.store.OpenDirectory;
 import org.kindling.peer.shell.disk.store.RememberedPort;
 import org.kindling.peer.shell.disk.store.SignerFile;
+import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.peer.shell.disk.store.TrustFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
@@ -201,6 +203,11 @@ record PeerStart(Facilities facilities, PeerOptions options) {
             throws IOException {
         RecoveredState recovered = recoveredState(openDirectory);
         Peer core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
+        if (hasSignaturesOfAnotherKey(openDirectory, core.view())) {
+            BackupMark.in(options.directory()).write();
+            recovered = recoveredState(openDirectory);
+            core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
+        }
         long stored = highestViable(recovered.headers(), core.view());
         long height = core.view().head().height().value();
         if (stored - height > SIDE_BRANCH_BLOCKS) {
@@ -267,6 +274,17 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                     absent.get().remedy(view));
         }
         return absent;
+    }
+
+    /** Whether the directory has last signed with another key than this validator, and so knows nothing about it. */
+    private boolean hasSignaturesOfAnotherKey(OpenDirectory openDirectory, PeerView view) {
+        PublicKey key = view.ownValidator().key();
+        return options.production().validator().isPresent()
+                && view.presence(key).isValidator()
+                && !openDirectory.store().recoveredState().lastSigned().equals(LastSigned.NOTHING)
+                && SigningKeyFile.in(options.directory())
+                        .filter(last -> !last.key().equals(key))
+                        .isPresent();
     }
 
     private RecoveredState recoveredState(OpenDirectory openDirectory) throws IOException {

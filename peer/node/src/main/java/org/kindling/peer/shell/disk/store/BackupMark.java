@@ -23,7 +23,8 @@ public record BackupMark(Path file) {
         return new BackupMark(data.resolve(NAME));
     }
 
-    void write() throws IOException {
+    /** Marks the directory; also for one whose signatures are those of another key. */
+    public void write() throws IOException {
         PrivateFiles.write(file, new byte[0]);
     }
 

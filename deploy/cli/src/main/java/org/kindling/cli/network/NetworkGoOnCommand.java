@@ -191,6 +191,7 @@ final class NetworkGoOnCommand implements Runnable {
         Hash id = price.send(key, new Payload.GoOn(signed.recovery()), peer, token)
                 .id();
         printer.message("logged by the peer; blocks become final again soon after this transaction is in a block");
+        printer.message("then replace the backups of the remaining validators: an earlier one lacks this exclusion");
         printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(id)), id.hex());
         waiting.untilAfterStall(id, peer, printer);
     }

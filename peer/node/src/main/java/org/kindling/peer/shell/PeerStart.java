@@ -203,7 +203,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
             throws IOException {
         RecoveredState recovered = recoveredState(openDirectory);
         Peer core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
-        if (hasSignaturesOfAnotherKey(openDirectory, core.view())) {
+        if (hasSignaturesOfAnotherKey(recovered, core.view())) {
             BackupMark.in(options.directory()).write();
             recovered = recoveredState(openDirectory);
             core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
@@ -277,11 +277,11 @@ record PeerStart(Facilities facilities, PeerOptions options) {
     }
 
     /** Whether the directory has last signed with another key than this validator, and so knows nothing about it. */
-    private boolean hasSignaturesOfAnotherKey(OpenDirectory openDirectory, PeerView view) {
+    private boolean hasSignaturesOfAnotherKey(RecoveredState recovered, PeerView view) {
         PublicKey key = view.ownValidator().key();
         return options.production().validator().isPresent()
                 && view.presence(key).isValidator()
-                && !openDirectory.store().recoveredState().lastSigned().equals(LastSigned.NOTHING)
+                && !recovered.lastSigned().equals(LastSigned.NOTHING)
                 && SigningKeyFile.in(options.directory())
                         .filter(last -> !last.key().equals(key))
                         .isPresent();

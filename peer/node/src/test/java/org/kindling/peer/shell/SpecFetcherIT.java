@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -123,16 +124,15 @@ final class SpecFetcherIT {
     private static Future<Integer> busyAtFirst(PeerNetworkFixture network, Endpoint host) {
         Vertx vertx = network.facilities.vertx();
         AtomicInteger calls = new AtomicInteger();
+        NetClient client = vertx.createNetClient();
         return vertx.createNetServer()
                 .connectHandler(caller -> {
                     if (calls.incrementAndGet() > 1) {
                         caller.pause();
-                        vertx.createNetClient()
-                                .connect(host.port(), host.host())
-                                .onSuccess(inside -> {
-                                    caller.pipeTo(inside);
-                                    inside.pipeTo(caller);
-                                });
+                        client.connect(host.port(), host.host()).onSuccess(inside -> {
+                            caller.pipeTo(inside);
+                            inside.pipeTo(caller);
+                        });
                     }
                 })
                 .listen(0, "127.0.0.1")

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +53,9 @@ final class Stranger {
     Answer ask(Endpoint peer, Function<PublicKey, Message> message) throws Exception {
         Vertx vertx = facilities.vertx();
         AtomicLong bytes = new AtomicLong();
-        NetServer relay = settle(counting(vertx, peer, bytes));
+        // Vert.x closes the connections of a client that is no longer referenced.
+        NetClient client = vertx.createNetClient();
+        NetServer relay = settle(counting(vertx, client, peer, bytes));
         Context context = ((VertxInternal) vertx).createEventLoopContext();
         Promise<List<Message>> ended = Promise.promise();
         context.runOnContext(
@@ -60,14 +63,15 @@ final class Stranger {
         List<Message> heard =
                 ended.future().toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, SECONDS);
         settle(relay.close());
+        settle(client.close());
         return new Answer(bytes.get(), heard);
     }
 
-    private static Future<NetServer> counting(Vertx vertx, Endpoint peer, AtomicLong bytes) {
+    private static Future<NetServer> counting(Vertx vertx, NetClient client, Endpoint peer, AtomicLong bytes) {
         return vertx.createNetServer()
                 .connectHandler(caller -> {
                     caller.pause();
-                    vertx.createNetClient().connect(peer.port(), peer.host()).onSuccess(inside -> {
+                    client.connect(peer.port(), peer.host()).onSuccess(inside -> {
                         caller.handler(inside::write).closeHandler(closed -> inside.close());
                         inside.handler(data -> {
                                     bytes.addAndGet(data.length());

@@ -97,7 +97,6 @@ final class LongBreakIT {
     void ofTwoHistoriesOfOneValidatorOnlyTheLaterCanGoOn() throws Exception {
         runInThePast("earlier", founded);
         runInThePast("me", founded.plusSeconds(3_600));
-        new SigningKeyFile(keys.get(0).publicKey(), Optional.empty()).writeTo(directory.resolve("me"));
         String earlier = directory.resolve("earlier").toString();
 
         assertThat(command("network", "rejoin", earlier).err()).contains("needs the votes", "nothing was changed");
@@ -114,6 +113,7 @@ final class LongBreakIT {
             past.join(directory.resolve(data), Endpoint.parse("127.0.0.1:4711"), keys.get(0));
             past.run(Duration.ofSeconds(20));
         }
+        new SigningKeyFile(keys.get(0).publicKey(), Optional.empty()).writeTo(directory.resolve(data));
     }
 
     private CommandOutput command(String... words) {

@@ -18,6 +18,7 @@ import org.kindling.files.NodeKeyFile;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
+import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
@@ -145,7 +146,9 @@ public final class ProductionOption {
 
     private static Optional<String> lastDirectory(Path wallet) {
         try {
-            return SignerFile.read(Production.signerRecordOf(wallet)).map(SignerFile::directory);
+            return SignerFile.read(Production.signerRecordOf(wallet))
+                    .filter(record -> !FirstStartMark.isMark(record))
+                    .map(SignerFile::directory);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -203,7 +203,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
             throws IOException {
         RecoveredState recovered = recoveredState(openDirectory);
         Peer core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
-        if (hasSignaturesOfAnotherKey(recovered, core.view())) {
+        if (hasSignaturesOfAnotherKey(recovered, core.view(), openDirectory)) {
             BackupMark.in(options.directory()).write();
             recovered = recoveredState(openDirectory);
             core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
@@ -277,14 +277,19 @@ record PeerStart(Facilities facilities, PeerOptions options) {
     }
 
     /** Whether the directory has last signed with another key than this validator, and so knows nothing about it. */
-    private boolean hasSignaturesOfAnotherKey(RecoveredState recovered, PeerView view) {
+    private boolean hasSignaturesOfAnotherKey(RecoveredState recovered, PeerView view, OpenDirectory openDirectory)
+            throws IOException {
         PublicKey key = view.ownValidator().key();
         return options.production().validator().isPresent()
                 && view.presence(key).isValidator()
                 && !recovered.lastSigned().equals(LastSigned.NOTHING)
                 && SigningKeyFile.in(options.directory())
                         .filter(last -> !last.key().equals(key))
-                        .isPresent();
+                        .isPresent()
+                && signerRecord()
+                        .filter(record ->
+                                record.node().equals(openDirectory.node().hex()))
+                        .isEmpty();
     }
 
     private RecoveredState recoveredState(OpenDirectory openDirectory) throws IOException {

@@ -58,7 +58,7 @@ final class TimeWitnessTest {
         ahead.pass(120_000);
         assertThat(signedWithin(20, ahead)).isEmpty();
 
-        assertThat(signedWithin(10, running(ahead.restarted(-YEAR)))).isNotEmpty();
+        assertThat(signedWithin(10, running(ahead.restarted(DAY / 2 - YEAR)))).isNotEmpty();
     }
 
     @Test

@@ -29,11 +29,15 @@ public final class FirstStartMark {
         Files.writeString(file, String.join(" ", NO_NETWORK, identity(file), System.currentTimeMillis() + "\n"));
     }
 
+    /** Whether this record is such a mark, valid or not, and so names no directory. */
+    public static boolean isMark(SignerFile record) {
+        return record.network().equals(NO_NETWORK);
+    }
+
     /** False also where the first start could not remove the mark. */
     public static boolean isValid(Path file, long nowMillis) throws IOException {
         Optional<SignerFile> mark = SignerFile.read(file)
-                .filter(record -> record.network().equals(NO_NETWORK)
-                        && record.directory().matches("[0-9]{1,18}"));
+                .filter(record -> isMark(record) && record.directory().matches("[0-9]{1,18}"));
         if (mark.isEmpty()
                 || !mark.get().node().equals(identity(file))
                 || !Files.isWritable(file.toAbsolutePath().getParent())) {

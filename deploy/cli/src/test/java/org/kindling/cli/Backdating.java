@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Action;
@@ -23,6 +24,7 @@ import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.shell.disk.store.PeerFiles;
+import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Endpoint;
@@ -53,6 +55,11 @@ final class Backdating implements Closeable {
     void join(Path directory, Endpoint endpoint, KeyPair validator) throws IOException {
         PeerFiles directoryPath = PeerFiles.open(directory, report -> {});
         directories.add(directoryPath);
+        if (SigningKeyFile.in(directory)
+                .filter(last -> last.key().equals(validator.publicKey()))
+                .isEmpty()) {
+            new SigningKeyFile(validator.publicKey(), Optional.empty()).writeTo(directory);
+        }
         KeyPair key = directoryPath.nodeKey(new SecureRandom());
         NetworkSpec spec = directoryPath.networkSpec().orElseThrow();
         Store store = directoryPath.store(spec, Runnable::run);

@@ -11,14 +11,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.StakeNetwork;
-import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -113,7 +111,6 @@ final class LongBreakIT {
             past.join(directory.resolve(data), Endpoint.parse("127.0.0.1:4711"), keys.get(0));
             past.run(Duration.ofSeconds(20));
         }
-        new SigningKeyFile(keys.get(0).publicKey(), Optional.empty()).writeTo(directory.resolve(data));
     }
 
     private CommandOutput command(String... words) {

@@ -69,6 +69,13 @@ final class Phone {
         page.getByText(text).first().waitFor();
     }
 
+    /** A line of the history may show the same amount before the balance is proven. */
+    void hasBalance(String amount) {
+        page.locator(".card .amount")
+                .and(page.getByText(amount, new Page.GetByTextOptions().setExact(true)))
+                .waitFor();
+    }
+
     Locator line(String text) {
         return page.getByRole(AriaRole.LISTITEM).filter(new Locator.FilterOptions().setHasText(text));
     }

@@ -74,7 +74,7 @@ final class WalletPageIT {
         Phone anna = phone(ColorScheme.LIGHT).join(club.invitation("Anna", "member"));
         assertThat(anna.page.evaluate("typeof crypto.subtle + location.hash")).isEqualTo("undefined");
         club.pay("Anna=100", "Prize of the winter cup");
-        anna.sees("100.00 EUR");
+        anna.hasBalance("100.00 EUR");
 
         anna.preparePayment("Treasurer", "25,50", "Fee 2027");
         anna.inspect("confirm");
@@ -86,7 +86,7 @@ final class WalletPageIT {
         anna.preparePayment("Treasurer", "4", "Coffee");
         anna.tap("Pay 4.00 EUR");
         anna.isFinal("Coffee");
-        anna.sees("70.50 EUR");
+        anna.hasBalance("70.50 EUR");
         anna.inspect("home");
 
         anna.page.context().setOffline(true);
@@ -168,7 +168,7 @@ final class WalletPageIT {
         anna.join(link);
         assertThat(anna.page.url()).doesNotContain("#");
         club.pay("Anna=10", "start");
-        anna.sees("10.00 EUR");
+        anna.hasBalance("10.00 EUR");
         anna.tap("Receive");
         String request = anna.field("Request for any").inputValue() + "&units=300&for=Cake";
 
@@ -199,7 +199,7 @@ final class WalletPageIT {
         anna.page.unrouteAll();
         club.pay("Anna=7", "true payment");
         anna.isFinal("true payment");
-        anna.sees("7.00 EUR");
+        anna.hasBalance("7.00 EUR");
 
         List<BiFunction<String, byte[], byte[]>> lies = List.of(
                 (accounts, bytes) -> changed(bytes, Lies::balance),
@@ -278,7 +278,7 @@ final class WalletPageIT {
         String link = club.invitation("Ben", "member");
         Phone ben = phone(ColorScheme.LIGHT).join(link);
         club.pay("Ben=10", "start");
-        ben.sees("10.00 EUR");
+        ben.hasBalance("10.00 EUR");
 
         anna.tap("Receive");
         anna.field("Amount").fill("3");
@@ -359,7 +359,7 @@ final class WalletPageIT {
         restored.tap("I already have 24 words");
         restored.field("Your 24 words").fill(anna.words());
         restored.tap("Restore");
-        restored.sees("6.00 EUR");
+        restored.hasBalance("6.00 EUR");
     }
 
     private void found(String host) throws Exception {

@@ -95,7 +95,7 @@ final class WalletTabsIT {
         anna.sees("removed from this browser");
         anna.page.unrouteAll();
         anna.page.reload();
-        anna.sees("98.00 EUR");
+        anna.hasBalance("98.00 EUR");
         // That is how the released page stops.
         failures.removeIf(failure -> failure.contains("removed from this browser"));
         assertThat(bills()).containsExactly("bill-not-signed", "bill-without-answer");
@@ -123,7 +123,7 @@ final class WalletTabsIT {
         updated.page.reload();
 
         updated.isFinal("bill-late");
-        updated.sees("98.00 EUR");
+        updated.hasBalance("98.00 EUR");
         assertThat(bills()).containsExactly("bill-early", "bill-late");
     }
 
@@ -146,7 +146,7 @@ final class WalletTabsIT {
         tabs.forEach(tab -> tab.preparePayment("Treasurer", "1", "bill-" + tabs.indexOf(tab)));
         tabs.forEach(tab -> tab.tap("Pay 1.00 EUR"));
 
-        tabs.forEach(tab -> tab.sees("93.00 EUR"));
+        tabs.forEach(tab -> tab.hasBalance("93.00 EUR"));
         assertThat(bills()).hasSize(TABS).doesNotHaveDuplicates();
         context.waitForCondition(() -> streams.size() == 1);
         tabs.forEach(tab -> setHidden(tab, true));
@@ -207,13 +207,13 @@ final class WalletTabsIT {
         second.inspect("paid-already");
         assertThat(bills()).containsExactly("bill-cake");
         second.tap("Pay 3.00 EUR again");
-        anna.sees("94.00 EUR");
+        anna.hasBalance("94.00 EUR");
     }
 
     private void joinWithMoney() {
         anna.join(club.invitation("Anna", "member"));
         club.pay("Anna=100", "start");
-        anna.sees("100.00 EUR");
+        anna.hasBalance("100.00 EUR");
     }
 
     private Phone tab() {

@@ -17,11 +17,79 @@ import {isSameName, shownName, storedName} from './text.js';
  * @property {string} [namedIn] the transaction that proves the name
  * @property {number} role one of {@link ROLES}; an administrator may also be a validator
  * @property {number} balance
+ * @property {boolean} [isMachine] whether it is the key of a computer or a spare key, and so no payee
  */
 
 export const ROLES = {none: 0, member: 1, validator: 2, admin: 3};
 
 const ENTRIES_PER_MEMBER = 3;
+/** The names that the commands give to peers. */
+const MACHINE_NAME = /^(founder|server)(-[0-9a-f]{4})?$/i;
+/** Letters that Unicode does not take apart, as they are typed without them. @type {Record<string, string>} */
+const SPELLED = {ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i', ς: 'σ'};
+
+/**
+ * A name without case, accents, joiners and repeated spaces.
+ * @param {string} name
+ */
+const plain = name =>
+  name
+    .normalize('NFD')
+    .toLowerCase()
+    .replace(/[\u0300-\u036f]|\u200c|\u200d|\ufe0f/g, '')
+    .replace(/[ßæœøłđıς]/g, letter => SPELLED[letter])
+    .replace(/\p{Zs}+/gu, ' ')
+    .trim();
+
+/** @param {Member} member */
+const isPresent = member => member.role !== ROLES.none;
+
+/** @type {(rules: Message, member: Member) => boolean} */
+const isFoundingAdmin = (rules, {key}) => (rules.membership?.admins ?? []).map(hex).includes(key);
+
+/**
+ * Adds `isMachine`; docs/private-networks.md states the rule.
+ * @param {Message} rules of the network's charter
+ * @param {Member[]} members
+ * @returns {Member[]}
+ */
+export function markMachines(rules, members) {
+  const founders = members.filter(member => isPresent(member) && isFoundingAdmin(rules, member));
+  return members.map(member => ({
+    ...member,
+    isMachine: founders.includes(member)
+      ? !member.name && founders.some(other => other.balance > member.balance)
+      : member.role === ROLES.validator || MACHINE_NAME.test(member.name)
+  }));
+}
+
+/**
+ * The members that a wallet offers for a payment: present people with a name.
+ * @type {(members: Member[]) => Member[]}
+ */
+export const payees = members => members.filter(member => isPresent(member) && member.name && !member.isMachine);
+
+/**
+ * The members whose name contains each word of a text, whatever the case and the accents.
+ * @type {(members: Member[], text: string) => Member[]}
+ */
+export function searchMembers(members, text) {
+  const words = plain(text).split(' ');
+  return members.filter(member => words.every(word => plain(member.name).includes(word)));
+}
+
+/**
+ * Whether two names differ at most in case and accents, so that members would mix them up. Empty names do not.
+ * @type {(a: string, b: string) => boolean}
+ */
+export const isSimilarName = (a, b) => plain(a) !== '' && plain(a) === plain(b);
+
+/**
+ * The present member, other than the one with this key, that a name would be taken for.
+ * @type {(members: Member[], name: string, key?: string) => Member | undefined}
+ */
+export const namesake = (members, name, key) =>
+  members.find(member => isPresent(member) && member.key !== key && isSimilarName(member.name, name));
 
 /**
  * The name that a transaction gives a key.
@@ -37,13 +105,15 @@ export function nameIn(body, key) {
  * The final members, by name. A peer can leave one out, but cannot give one a false or a former name.
  * @param {Client} client
  * @param {Member[]} [known] an earlier result, whose names need no second proof
+ * @param {{former?: boolean}} [options] `former` adds the removed members that had a name, with the role `none`
  * @returns {Promise<Member[]>}
  */
-export async function listMembers(client, known = []) {
+export async function listMembers(client, known = [], {former = false} = {}) {
   if (!client.charter.rules.membership) return [];
   /** @type {{key: string, role: string, name?: string, namedIn?: string}[]} */
   const answer = (await client.ask(peer => peer.json('/v1/members'))).members;
-  const listed = [...new Map(answer.filter(each => each.role !== 'none').map(each => [each.key, each])).values()];
+  const wanted = answer.filter(each => each.role !== 'none' || (former && each.name));
+  const listed = [...new Map(wanted.map(each => [each.key, each])).values()];
   /** @type {Member[]} */
   const members = [];
   while (listed.length) {
@@ -71,20 +141,26 @@ export async function listMembers(client, known = []) {
       });
     }
   }
-  return members
-    .filter(member => member.role !== ROLES.none)
+  return markMachines(client.charter.rules, members)
+    .filter(member => isPresent(member) || (former && member.name))
     .sort((a, b) => Number(!a.name) - Number(!b.name) || a.name.localeCompare(b.name));
 }
 
 /**
- * The address of a text that is one, or of the only member with this name.
+ * The address of a text that is one, or of the only present member with this name; accents may be left out. Where the
+ * treasury has the name of the network, `founder` means the treasury.
  * @type {(client: Client, members: Member[], text: string) => string}
  */
 export function recipient(client, members, text) {
   if (text.toLowerCase().startsWith(`${client.charter.rules.addressPrefix}1`)) {
     return client.addressText(client.parseAddress(text));
   }
-  const found = members.filter(member => member.name && isSameName(member.name, text));
+  const {rules} = client.charter;
+  const same = members.filter(member => member.name && isSameName(member.name, text));
+  const meant = same.length ? same : members.filter(member => isSimilarName(member.name, text));
+  const treasury = members.find(each => isPresent(each) && isFoundingAdmin(rules, each) && each.name === rules.name);
+  const found = treasury && plain(text) === 'founder' ? [treasury] : meant.filter(isPresent);
+  check(found.length || !meant.length, 'former-member', `“${text}” is no longer a member.`);
   check(found.length, 'unknown-member', `No member is called “${text}”. Choose one, or paste an address.`);
   check(found.length === 1, 'ambiguous-member', `${found.length} members are called “${text}”. Use an address.`);
   return found[0].address;

@@ -172,7 +172,8 @@ test('words are read as people type them', async () => {
   const numbered = words.split(' ').map((word, i) => `${i + 1}. ${word.slice(0, 4).toUpperCase()}`);
   assert.equal(await kindling.parseWords(numbered.reverse().join('\n')), words);
   await assert.rejects(kindling.parseWords(words.split(' ').reverse().join(' ')), /wrong order/);
-  await assert.rejects(kindling.parseWords(words.replace(/\w+$/, 'xyzzy')), /Word 24/);
+  await assert.rejects(kindling.parseWords(words.replace(/\w+$/, 'xyzzy')), {values: {position: 24}});
+  await assert.rejects(kindling.parseWords(words.replace(/\w+$/, '')), {values: {count: 23}});
 });
 
 test('amounts are read as they are written, and ambiguous ones refused', () => {

@@ -3,7 +3,7 @@ import {addressOf, addressText, entries, parseAddress} from './addresses.js';
 import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
 import {decode, encode} from './codec.js';
 import {KindlingError, check} from './errors.js';
-import {credentialOf, missingSignatures, parseLink, signed, transactionId} from './messages.js';
+import {credentialOf, missingSignatures, parseLink, signedAsync, transactionId} from './messages.js';
 import {Peers, isRefusal} from './peers.js';
 import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
 import {checkedReference} from './text.js';
@@ -231,7 +231,7 @@ export class Client {
   async send(payload) {
     const {key, account} = this.#options;
     check(key, 'no-key', 'Connect with a key in order to send.');
-    const transaction = signed({body: await this.draft(payload, account ?? key.publicKey)}, key);
+    const transaction = await signedAsync({body: await this.draft(payload, account ?? key.publicKey)}, key);
     check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
     return this.submit(transaction);
   }

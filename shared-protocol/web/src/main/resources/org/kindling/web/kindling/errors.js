@@ -10,6 +10,8 @@ export class KindlingError extends Error {
     this.name = 'KindlingError';
     this.code = code;
     this.status = status;
+    /** The numbers in the message, for a translation. @type {Record<string, number>} */
+    this.values = {};
   }
 }
 
@@ -17,8 +19,9 @@ export class KindlingError extends Error {
  * @param {unknown} holds
  * @param {string} code
  * @param {string} message
+ * @param {Record<string, number>} [values]
  * @returns {asserts holds}
  */
-export function check(holds, code, message) {
-  if (!holds) throw new KindlingError(code, message);
+export function check(holds, code, message, values = {}) {
+  if (!holds) throw Object.assign(new KindlingError(code, message), {values});
 }

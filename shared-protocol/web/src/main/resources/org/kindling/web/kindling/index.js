@@ -5,7 +5,19 @@ export {ACCOUNTS_MAX, Client, accountIn, compareCursors} from './client.js';
 export {decode, encode} from './codec.js';
 export {KindlingError, check} from './errors.js';
 export {Key} from './keys.js';
-export {ROLES, invite, linkOf, listMembers, nameIn, recipient} from './members.js';
+export {
+  ROLES,
+  invite,
+  isSimilarName,
+  linkOf,
+  listMembers,
+  markMachines,
+  nameIn,
+  namesake,
+  payees,
+  recipient,
+  searchMembers
+} from './members.js';
 export {
   changeDigest,
   credentialOf,
@@ -16,8 +28,10 @@ export {
   parseRequest,
   requestText,
   signed,
+  signedAsync,
   transactionId,
-  withApproval
+  withApproval,
+  withApprovalAsync
 } from './messages.js';
 export {Outbox, isOpen, transactionOf} from './outbox.js';
 export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';

@@ -1,9 +1,13 @@
 // Ed25519 keys and signatures.
-import {fromHex, hex, random} from './bytes.js';
+import {concat, fromHex, hex, random} from './bytes.js';
 import {holdsEquation, isWellFormed} from './curve.js';
+import {check} from './errors.js';
 import {nacl} from './libraries.js';
 
-/** A private key. */
+/** What stands before the seed in a private key of PKCS 8 (RFC 8410). */
+const PKCS8_PREFIX = '302e020100300506032b657004220420';
+
+/** A private key. It verifies each of its signatures with code that did not make it; see docs/decisions/0038. */
 export class Key {
   #secret;
 
@@ -25,15 +29,50 @@ export class Key {
     return hex(this.#secret.slice(0, 32));
   }
 
-  /** @type {(digest: Uint8Array) => Uint8Array} */
+  /**
+   * Signs with TweetNaCl, and fails for the rare digest that it gets wrong. Prefer {@link Key#signAsync}.
+   * @type {(digest: Uint8Array) => Uint8Array}
+   */
   sign(digest) {
-    return nacl.sign.detached(digest, this.#secret);
+    const signature = nacl.sign.detached(digest, this.#secret);
+    check(
+      this.#isRight(digest, signature),
+      'faulty-signature',
+      'This device has computed a wrong signature, so nothing was sent. Try again, or use another device.'
+    );
+    return signature;
+  }
+
+  /**
+   * Signs with WebCrypto, and as {@link Key#sign} where that lacks Ed25519, as over plain HTTP.
+   * @param {Uint8Array} digest
+   * @returns {Promise<Uint8Array>}
+   */
+  async signAsync(digest) {
+    const signature = await signedByWebCrypto(this.#secret.subarray(0, 32), digest).catch(() => undefined);
+    return signature && this.#isRight(digest, signature) ? signature : this.sign(digest);
   }
 
   /** @param {Uint8Array} digest */
   approve(digest) {
     return {operator: this.publicKey, signature: this.sign(digest)};
   }
+
+  /** @param {Uint8Array} digest */
+  async approveAsync(digest) {
+    return {operator: this.publicKey, signature: await this.signAsync(digest)};
+  }
+
+  /** @type {(digest: Uint8Array, signature: Uint8Array) => boolean} */
+  #isRight(digest, signature) {
+    return isWellFormed(this.publicKey, signature) && holdsEquation(this.publicKey, digest, signature);
+  }
+}
+
+/** @type {(seed: Uint8Array, digest: Uint8Array) => Promise<Uint8Array>} */
+async function signedByWebCrypto(seed, digest) {
+  const key = await crypto.subtle.importKey('pkcs8', concat([fromHex(PKCS8_PREFIX), seed]), 'Ed25519', false, ['sign']);
+  return new Uint8Array(await crypto.subtle.sign('Ed25519', key, Uint8Array.from(digest)));
 }
 
 /**

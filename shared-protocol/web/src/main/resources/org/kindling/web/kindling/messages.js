@@ -19,20 +19,34 @@ export const useDigest = (content, member) => tagged('membership', [2], member, 
 /** @param {Message} content */
 export const changeDigest = content => tagged('membership', [3], encode('MemberChangeContent', content));
 
-/** @type {(approvals: Message[], key: Key, digest: Uint8Array) => Message[]} */
-export const withApproval = (approvals, key, digest) =>
-  [...approvals.filter(each => !equal(each.operator, key.publicKey)), key.approve(digest)].sort((a, b) =>
+/** @type {(approvals: Message[], added: Message) => Message[]} */
+const including = (approvals, added) =>
+  [...approvals.filter(each => !equal(each.operator, added.operator)), added].sort((a, b) =>
     hex(a.operator) < hex(b.operator) ? -1 : 1
   );
+
+/** @type {(approvals: Message[], key: Key, digest: Uint8Array) => Message[]} */
+export const withApproval = (approvals, key, digest) => including(approvals, key.approve(digest));
+
+/** @type {(approvals: Message[], key: Key, digest: Uint8Array) => Promise<Message[]>} */
+export const withApprovalAsync = async (approvals, key, digest) => including(approvals, await key.approveAsync(digest));
+
+/** @type {(transaction: Message, approval: Message) => Message} */
+const approved = ({body, approvals = []}, approval) =>
+  body.signers ? {body, approvals: including(approvals, approval)} : {body, signature: approval.signature};
 
 /**
  * Adds the signature of a key. If the body names signers, the transaction may need more.
  * @type {(transaction: Message, key: Key) => Message}
  */
-export function signed({body, approvals = []}, key) {
-  const id = transactionId(body);
-  return body.signers ? {body, approvals: withApproval(approvals, key, id)} : {body, signature: key.sign(id)};
-}
+export const signed = (transaction, key) => approved(transaction, key.approve(transactionId(transaction.body)));
+
+/**
+ * As {@link signed}, with WebCrypto where it has Ed25519.
+ * @type {(transaction: Message, key: Key) => Promise<Message>}
+ */
+export const signedAsync = async (transaction, key) =>
+  approved(transaction, await key.approveAsync(transactionId(transaction.body)));
 
 /** @param {Message} transaction */
 export const missingSignatures = ({body, approvals}) => (body.signers ? body.signers.needed - approvals.length : 0);
@@ -68,7 +82,7 @@ export const linkText = (link, page = `${link.peers[0]}/`) =>
   `${page}#join=${base64Url(withChecksum(encode('WalletLink', link)))}`;
 
 /**
- * How a key uses the invitation in a link.
+ * How a key uses the invitation in a link. The result is always the same, which Safari's WebCrypto would not give.
  * @type {(link: Message, member: Uint8Array) => Message}
  */
 export function credentialOf({network, invitation}, member) {

@@ -5,7 +5,7 @@ import {base64, equal, fromBase64, fromHex, hex, random} from './bytes.js';
 import {TRANSACTIONS_MAX, accountIn} from './client.js';
 import {decode, encode} from './codec.js';
 import {KindlingError} from './errors.js';
-import {missingSignatures, signed, transactionId} from './messages.js';
+import {missingSignatures, signedAsync, transactionId} from './messages.js';
 import {isRefusal} from './peers.js';
 
 /** @typedef {import('./codec.js').Message} Message */
@@ -22,6 +22,7 @@ import {isRefusal} from './peers.js';
  * @property {string} [id] once it is signed
  * @property {number} [sentMillis] when a peer last accepted it
  * @property {string} [reason] of a refusal, by the word of the peers
+ * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
  * @property {boolean} [isVoid] whether a refused one can no longer take effect
@@ -39,6 +40,11 @@ const TIME_MIN = 1e12;
 const HISTORY_PAGES_MAX = 32;
 /** Refusals that say nothing against the payload. */
 const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
+const REASONS = {
+  'several-signers': 'several keys must sign for this account',
+  'sent-elsewhere': 'the same was just sent from another tab or device',
+  displaced: 'the account sent something else first'
+};
 
 /** @type {(entry: Entry) => Message} */
 export const transactionOf = entry => decode('Transaction', fromBase64(entry.transaction));
@@ -212,34 +218,44 @@ export class Outbox {
     if (before.some(other => other.isSignedHere && other.state === 'waiting')) return;
     const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
     const body = await this.#client.draft(transactionOf(entry).body, fromHex(entry.sender));
-    await this.#replace(entry, (now, entries) => {
+    /** @type {(now: Entry, entries: Entry[]) => number} */
+    const nonceFor = (now, entries) => {
       const taken = [...before, ...signedOnes(entries)].map(nonceOf);
       let free = finalNonce;
       while (taken.includes(free)) free++;
-      const transaction = signed({body: {...body, nonce: now.sharedNonce ?? free}}, this.#key);
-      if (missingSignatures(transaction)) return failed(now, 'several keys must sign for this account');
-      const id = hex(transactionId(transaction.body));
-      return {...now, id, transaction: base64(encode('Transaction', transaction)), isSignedHere: true};
-    });
+      return now.sharedNonce ?? free;
+    };
+    // A transaction of the store cannot wait for a signature, so it drops one whose nonce was taken meanwhile.
+    for (let nonce = nonceFor(entry, this.#store.read()), tried = -1; nonce !== tried;) {
+      tried = nonce;
+      const transaction = await signedAsync({body: {...body, nonce}}, this.#key);
+      await this.#replace(entry, (now, entries) => {
+        if (missingSignatures(transaction)) return failed(now, 'several-signers');
+        nonce = nonceFor(now, entries);
+        if (nonce !== tried) return now;
+        const id = hex(transactionId(transaction.body));
+        return {...now, id, transaction: base64(encode('Transaction', transaction)), isSignedHere: true};
+      });
+    }
     const stored = this.#find(entry.ticket);
     if (stored?.id && stored.state === 'waiting') await this.#send(stored);
   }
 
   /** @param {Entry} entry */
   async #send(entry) {
-    /** @type {string | undefined} */
-    let reason;
+    /** @type {{code: string, reason: string} | undefined} */
+    let refusal;
     try {
       await this.#client.submit(transactionOf(entry));
     } catch (error) {
       if (!isRefusal(error) || !(error instanceof KindlingError) || error.status === 403) throw error;
       if (NOT_YET.includes(error.code) && !entry.sentMillis) return;
-      reason = error.message;
+      refusal = {code: error.code, reason: error.message};
     }
     await this.#replace(entry, now => {
       if (!isOpen(now)) return now;
-      const isAccepted = reason === undefined || now.sentMillis;
-      return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', reason};
+      const isAccepted = !refusal || now.sentMillis;
+      return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', ...refusal};
     });
   }
 
@@ -273,11 +289,12 @@ export class Outbox {
 
 /**
  * An entry that can no longer take effect.
- * @type {(entry: Entry, reason?: string) => Entry | undefined}
+ * @type {(entry: Entry, code?: keyof typeof REASONS) => Entry | undefined}
  */
-function failed(entry, reason) {
+function failed(entry, code) {
   if (entry.isHidden) return undefined;
-  return entry.state === 'refused' ? {...entry, isVoid: true} : {...entry, state: 'expired', ...(reason && {reason})};
+  if (entry.state === 'refused') return {...entry, isVoid: true};
+  return {...entry, state: 'expired', ...(code && {code, reason: REASONS[code]})};
 }
 
 /**
@@ -285,8 +302,8 @@ function failed(entry, reason) {
  * @type {(entry: Entry, isSame: boolean) => Entry | undefined}
  */
 function displaced(entry, isSame) {
-  if (isSame) return failed(entry, 'the same was just sent from another tab or device');
-  if (!entry.isSignedHere || entry.state === 'refused') return failed(entry, 'the account sent something else first');
+  if (isSame) return failed(entry, 'sent-elsewhere');
+  if (!entry.isSignedHere || entry.state === 'refused') return failed(entry, 'displaced');
   const {ticket, sender, timeMillis} = entry;
   return {ticket, sender, timeMillis, transaction: unsigned(transactionOf(entry).body), state: 'waiting'};
 }

@@ -135,13 +135,13 @@ export class Peer {
     if (!key)
       throw new KindlingError('not-a-member', 'This network is private: connect with the key of a member.', 403);
     const account = this.#identity.account ?? key.publicKey;
-    const signature = key.sign(tagged('sign-in', fromHex(fingerprint), account, utf8(`${this.url} ${challenge}`)));
+    const digest = tagged('sign-in', fromHex(fingerprint), account, utf8(`${this.url} ${challenge}`));
     const request = {
       peer: this.url,
       challenge,
       account: hex(account),
       signer: hex(key.publicKey),
-      signature: hex(signature),
+      signature: hex(await key.signAsync(digest)),
       credential: credential && base64(encode('Credential', credential))
     };
     return String((await jsonOf(await this.#fetch('/v1/session', request, signal))).token);

@@ -36,11 +36,13 @@ export async function parseWords(text) {
     numbered.length === COUNT
       ? numbered.sort((a, b) => Number(a[1]) - Number(b[1])).map(found => found[2])
       : (plain.match(/\p{L}+/gu) ?? []);
-  check(typed.length === COUNT, 'bad-words', `A wallet has ${COUNT} words, and these are ${typed.length}.`);
+  const count = typed.length;
+  check(count === COUNT, 'bad-words', `A wallet has ${COUNT} words, and these are ${count}.`, {count});
   const indexes = typed.map(start =>
     WORDS.findIndex(word => (start.length < 4 ? word === start : word.startsWith(start)))
   );
-  check(!indexes.includes(-1), 'bad-words', `Word ${indexes.indexOf(-1) + 1} is not one of the possible words.`);
+  const position = indexes.indexOf(-1) + 1;
+  check(!position, 'bad-words', `Word ${position} is not one of the possible words.`, {position});
   const bytes = regroup(indexes, 11, 8);
   check(sha256(bytes.slice(0, 32))[0] === bytes[32], 'bad-words', 'One word is wrong, or two are in the wrong order.');
   return indexes.map(index => WORDS[index]).join(' ');

@@ -23,6 +23,7 @@ function vector(name) {
   };
 }
 
+const typed = name => JSON.parse(readFileSync(new URL(`../../typed/${name}.json`, VECTORS), 'utf8'));
 const named = start =>
   readdirSync(VECTORS)
     .filter(file => file.startsWith(start))
@@ -176,73 +177,51 @@ test('words are read as people type them', async () => {
   await assert.rejects(kindling.parseWords(words.replace(/\w+$/, '')), {values: {count: 23}});
 });
 
-test('amounts are read as they are written, and ambiguous ones refused', () => {
+test('amounts are read as they are written', () => {
   const random = seeded(44);
   for (let i = 0; i < 2000; i++) {
     const unit = {symbol: i % 2 ? '€' : '', decimals: random(10)};
     const units = random(2 ** 31) * random(2 ** 22);
     assert.equal(kindling.parseAmount(unit, kindling.amountText(unit, units)), units);
   }
-  const euro = {symbol: 'EUR', decimals: 2};
-  assert.equal(kindling.parseAmount(euro, '25,5'), 2550);
-  for (const text of ['1,000', '1.000', '-1', '1e3', '25 USD', '90071992547409.92', '']) {
-    assert.throws(() => kindling.parseAmount(euro, text), {code: 'bad-amount'}, text);
+});
+
+test('the example amounts are read or refused as by the commands', () => {
+  assert.ok(typed('amounts').length > 20);
+  for (const {texts, units, refusal, ...unit} of typed('amounts')) {
+    for (const text of texts) {
+      const read = () => kindling.parseAmount(unit, text);
+      if (refusal) assert.throws(read, {code: 'bad-amount', message: RegExp(refusal)}, text);
+      else assert.equal(read(), units, text);
+    }
   }
 });
 
-test('amounts are read as people type them', () => {
-  const euro = {symbol: 'EUR', decimals: 2};
-  const read = {
-    50: ['.5', ',50', '0.5'],
-    2500: ['25.', '25,', '25.-', '25,–', '€25', '25 €', 'EUR 25', '25eur', '€ 25,--', '۲۵', '२५', '𝟚𝟝'],
-    2550: ['٢٥٫٥', '２５．５', '\u200f25,50\u00a0€'],
-    100000: ['1 000', '1.000,-', '1,000.', "1'000"],
-    123450: ['1.234,50', '1,234.50', '1 234.50', '1\u202f234,5', '1’234.50', '١٬٢٣٤٫٥٠'],
-    123456700: ['1.234.567', '1,234,567']
-  };
-  for (const [units, texts] of Object.entries(read)) {
-    texts.forEach(text => assert.equal(kindling.parseAmount(euro, text), Number(units), text));
+test('cents are read as other countries write them', () => {
+  const random = seeded(56);
+  for (const locale of ['en', 'de', 'de-CH', 'fr', 'es', 'ar-EG', 'fa', 'my']) {
+    const format = new Intl.NumberFormat(locale, {minimumFractionDigits: 2});
+    for (let i = 0; i < 250; i++) {
+      const units = random(10 ** random(10)) * random(10 ** random(5));
+      const text = format.format(units / 100);
+      assert.equal(kindling.parseAmount({symbol: 'EUR', decimals: 2}, text), units, text);
+    }
   }
-  const refused = [
-    '.',
-    '.-',
-    '€',
-    '$25',
-    '€25€',
-    '25-',
-    '25 50',
-    '1.234.50',
-    '1,23.45',
-    '1.000.-',
-    '1,234 567',
-    '0 100'
-  ];
-  for (const text of [...refused, '2²', '½', '1.234,567', ',500', '١,٠٠٠', '1.5.-']) {
-    assert.throws(() => kindling.parseAmount(euro, text), {code: 'bad-amount'}, text);
-  }
-  assert.equal(kindling.parseAmount({symbol: '', decimals: 3}, '1.234,567'), 1234567);
-  assert.throws(() => kindling.parseAmount({symbol: '', decimals: 3}, '1,234'), /ambiguous/);
 });
 
 test('a link and a request to sign survive a mail, and a damaged request is refused', async () => {
   const request = kindling.requestText(decode('Transaction', vector('payment-partly-signed').bytes));
   const {link} = vector('proof');
-  const wrapped = (text, gap) => text.match(/.{1,37}/g).join(gap);
-  const mails = [
-    text => `Please look:\n${text}\nThanks\nAnna`,
-    text => `It is (${text}).`,
-    text => `_${text}_ -- Anna`,
-    text => `${text.slice(0, -9)}, sorry, again: ${text}`,
-    text => text.replaceAll('-', '\u2011'),
-    ...['\r\n', '\n> > ', '=\r\n', ' ', '\u200b', '\u00ad'].map(gap => text => `${wrapped(text, gap)}${gap}Regards`)
-  ];
-  for (const mail of mails) {
-    assert.equal(
-      kindling.requestText((await kindling.parseRequest(mail(request))).transaction),
-      request,
-      mail(request)
-    );
-    assert.equal(kindling.linkText(kindling.parseLink(mail(link))), link, mail(link));
+  const [parts, random] = [typed('mails'), seeded(1)];
+  const any = name => parts[name][random(parts[name].length)];
+  const mailed = text => {
+    const lines = text.replaceAll(...any('replacements')).match(RegExp(`.{1,${5 + random(150)}}`, 'g'));
+    return any('surroundings').replace('%s', lines.join(any('breaks')));
+  };
+  for (const mail of [text => `${text.slice(0, -9)}, sorry, again: ${text}`, ...Array(200).fill(mailed)]) {
+    const [withRequest, withLink] = [mail(request), mail(link)];
+    assert.equal(kindling.requestText((await kindling.parseRequest(withRequest)).transaction), request, withRequest);
+    assert.equal(kindling.linkText(kindling.parseLink(withLink)), link, withLink);
   }
   for (let length = 0; length < request.length; length += 7) {
     await assert.rejects(kindling.parseRequest(`${request.slice(0, length)}\nThanks`), {code: 'bad-request'});

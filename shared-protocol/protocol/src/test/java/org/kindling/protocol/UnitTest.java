@@ -1,39 +1,40 @@
 package org.kindling.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class UnitTest {
-    private static final Unit EURO = new Unit("EUR", 2);
+    /** The JavaScript package is tested with the same file. */
+    @Test
+    void theExamplesAreReadOrRefused() throws IOException {
+        JsonNode rows = new ObjectMapper().readTree(UnitTest.class.getResourceAsStream("/typed/amounts.json"));
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"25.50|2550", "25,5|2550", "25|2500", "0.01 EUR|1", "90071992547409.91|9007199254740991"})
-    void readsAmountsAsPeopleTypeThem(String text, long units) {
-        assertThat(EURO.parse(text)).isEqualTo(units);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "1,000|ambiguous",
-                "1.000|ambiguous",
-                "1,000.50|not an amount",
-                "1.2345|too many decimals",
-                "-1|not an amount",
-                "1e3|not an amount",
-                "25 USD|not an amount",
-                "90071992547409.92|above the largest"
-            })
-    void refusesWhatCouldMeanAnotherAmount(String text, String reason) {
-        assertThatThrownBy(() -> EURO.parse(text)).hasMessageContaining(reason);
+        assertThat(rows).isNotEmpty().allSatisfy(row -> {
+            Unit unit = new Unit(row.get("symbol").asText(), row.get("decimals").asInt());
+            for (JsonNode text : row.get("texts")) {
+                if (row.has("units")) {
+                    assertThat(unit.parse(text.asText()))
+                            .as("%s in %s", text, unit)
+                            .isEqualTo(row.get("units").asLong());
+                } else {
+                    assertThatIllegalArgumentException()
+                            .as("%s in %s", text, unit)
+                            .isThrownBy(() -> unit.parse(text.asText()))
+                            .withMessageContaining(row.get("refusal").asText());
+                }
+            }
+        });
     }
 
     @Test
@@ -44,6 +45,22 @@ class UnitTest {
             long units = random.nextLong(ExactNumber.MAX) >> random.nextInt(53);
 
             assertThat(unit.parse(unit.text(units))).as("%s", unit).isEqualTo(units);
+        }
+    }
+
+    @Test
+    void centsAreReadAsOtherCountriesWriteThem() {
+        List<NumberFormat> formats = Stream.of("en", "de", "de-CH", "fr", "es", "ar-EG", "fa", "my")
+                .map(tag -> NumberFormat.getInstance(Locale.forLanguageTag(tag)))
+                .toList();
+        SplittableRandom random = new SplittableRandom(56);
+        for (int i = 0; i < 2_000; i++) {
+            NumberFormat format = formats.get(i % formats.size());
+            format.setMinimumFractionDigits(2);
+            long units = random.nextLong(ExactNumber.MAX) >> random.nextInt(53);
+            String text = format.format(BigDecimal.valueOf(units, 2));
+
+            assertThat(new Unit("EUR", 2).parse(text)).as(text).isEqualTo(units);
         }
     }
 }

@@ -3,38 +3,33 @@ package org.kindling.cli.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.wallet.send.SignatureRequest;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.VouchedBlock;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.PartlySigned;
+import org.kindling.protocol.proof.WalletLink;
 
-/** Invitations survive a mail, and no error repeats one. */
+/** Invitations, links and transactions survive a mail, and no error repeats an invitation. */
 public final class MailedTextTest {
-    private static final List<String> SURROUNDINGS = List.of(
-            "%s.",
-            "<%s>",
-            "(%s),",
-            "\"%s\"",
-            "„%s“",
-            "« %s »",
-            "「%s」。",
-            "`%s`",
-            "_%s_",
-            "**%s**",
-            "%s—thanks",
-            "Dear Anna, this is for kindling:\n\n%s\n\nBest regards\n-- \nBen",
-            "kindling peer --join %s --data me");
-    private static final List<String> BREAKS =
-            List.of("\n", "\r\n> ", "\n> > ", "=\r\n", " ", "\u00ad", "\u200b", "\n | ");
+    private static final Path EXAMPLES = Path.of("../../shared-protocol/protocol/src/test/resources");
 
     public static Capsule capsule(int number) {
         Hash hash = Hash.sha256(new byte[] {(byte) number});
@@ -45,19 +40,57 @@ public final class MailedTextTest {
                 new VouchedBlock(Height.of(7), hash));
     }
 
+    /** The text in a random mail, made of the parts with which the JavaScript package is tested too. */
+    private static String mailed(String text, Random random) throws IOException {
+        JsonNode parts =
+                new ObjectMapper().readTree(EXAMPLES.resolve("typed/mails.json").toFile());
+        Function<String, JsonNode> any =
+                name -> parts.get(name).get(random.nextInt(parts.get(name).size()));
+        JsonNode replacement = any.apply("replacements");
+        String[] lines = text.replace(
+                        replacement.get(0).asText(), replacement.get(1).asText())
+                .split("(?<=\\G.{" + (5 + random.nextInt(150)) + "})", -1);
+        return any.apply("surroundings")
+                .asText()
+                .replace("%s", String.join(any.apply("breaks").asText(), lines));
+    }
+
+    /** The rest of the lines of a vector that begin with a text. */
+    private static String vector(String name, String start) throws IOException {
+        return Files.readAllLines(EXAMPLES.resolve("vectors/wire/" + name + ".txt")).stream()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .collect(Collectors.joining());
+    }
+
     @Test
-    void anInvitationIsFoundHoweverItIsWrappedAndQuoted() {
+    void anInvitationIsFoundHoweverItIsWrappedAndQuoted() throws IOException {
         Random random = new Random(1);
         for (int number = 0; number < 200; number++) {
             Capsule capsule = capsule(number);
-            String text =
-                    random.nextBoolean() ? capsule.text() : "K" + capsule.text().substring(1);
-            String wrapped = String.join(
-                    BREAKS.get(random.nextInt(BREAKS.size())),
-                    text.split("(?<=\\G.{" + (5 + random.nextInt(150)) + "})"));
-            String mail = SURROUNDINGS.get(number % SURROUNDINGS.size()).formatted(wrapped.replace("--", "—"));
+            String mail = mailed(
+                    random.nextBoolean() ? capsule.text() : "K" + capsule.text().substring(1), random);
 
             assertThat(CapsuleArgument.read(mail)).as(mail).isEqualTo(capsule);
+        }
+    }
+
+    @Test
+    void soAreALinkAndATransactionToSign() throws Exception {
+        String link = vector("proof", "link ");
+        byte[] transaction = HexFormat.of().parseHex(vector("payment-partly-signed", "  "));
+        String request = "kindling-transaction:"
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(transaction);
+        Random random = new Random(1);
+        for (int run = 0; run < 200; run++) {
+            String withLink = mailed(link, random);
+            String withRequest = mailed(request, random);
+
+            assertThat(WalletLink.isIn(withLink)).as(withLink).isTrue();
+            assertThat(WalletLink.parse(withLink).text()).as(withLink).isEqualTo(link);
+            assertThat(SignatureRequest.find(withRequest))
+                    .as(withRequest)
+                    .containsExactly(PartlySigned.decode(transaction));
         }
     }
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Optional;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.MailedText;
 import org.kindling.cli.support.Redaction;
 import org.kindling.cli.wallet.file.RecoveryWords;
 import org.kindling.cli.wallet.send.SignedFile;
 import org.kindling.peer.lab.search.ClubEvent;
+import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 
 /** Any pasted text is read or refused, and never crashes its reader. */

@@ -12,6 +12,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.CanonicalForm;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
@@ -40,8 +41,11 @@ public record WalletLink(
         Optional<Invitation> invitation) {
     public static final int PEERS_MAX = 4;
 
-    private static final String MARK = "#join=";
-    private static final Pattern TEXT = Pattern.compile(MARK + "([A-Za-z0-9_-]{8,4096})");
+    private static final String MARK = "#join";
+
+    /** Without gaps, and so without {@code =}, of whose form in a saved mail {@code 3D} remains (RFC 2045). */
+    private static final Pattern TEXT = Pattern.compile(MARK + "(?:3D)?([\\w-]{8,})");
+
     private static final int CHECKSUM_BYTES = 4;
     private static final int BYTES_MAX = 2_048;
     private static final CanonicalForm<WalletLinkMessage, WalletLink> FORM = new CanonicalForm<>(
@@ -80,24 +84,34 @@ public record WalletLink(
 
     /** Whether a text has the form of a link, whole or not. */
     public static boolean isIn(String text) {
-        return text.contains(MARK);
+        return text.contains(MARK + "=") || !contents(text).isEmpty();
     }
 
-    /** Reads the first link in a text. */
+    /** Reads the first whole link in a text, which may be a mail that has wrapped or quoted it. */
     public static WalletLink parse(String text) throws MalformedException {
-        Matcher found = TEXT.matcher(text);
-        if (found.find() && found.group(1).length() % 4 != 1) {
-            Bytes all = Bytes.wrap(Base64.getUrlDecoder().decode(found.group(1)));
-            Bytes content = all.slice(0, all.size() - CHECKSUM_BYTES);
-            if (withChecksum(content).equals(all)) {
-                return FORM.decode(content.toArray());
-            }
+        List<Bytes> found = contents(text);
+        if (found.isEmpty()) {
+            throw new MalformedException(Fault.UNREADABLE, "this is no wallet link, or it was cut or changed");
         }
-        throw new MalformedException(Fault.UNREADABLE, "this is no wallet link, or it was cut or changed");
+        return FORM.decode(found.get(0).toArray());
+    }
+
+    private static List<Bytes> contents(String text) {
+        return new MailedText(text).values(MARK, WalletLink::checkedContent);
+    }
+
+    private static Optional<Bytes> checkedContent(String candidate) {
+        Matcher parts = TEXT.matcher(candidate);
+        if (!parts.matches() || parts.group(1).length() % 4 == 1) {
+            return Optional.empty();
+        }
+        Bytes all = Bytes.wrap(Base64.getUrlDecoder().decode(parts.group(1)));
+        return Optional.of(all.slice(0, all.size() - CHECKSUM_BYTES))
+                .filter(content -> withChecksum(content).equals(all));
     }
 
     public String text() {
-        return peers.get(0) + "/" + MARK
+        return peers.get(0) + "/" + MARK + "="
                 + Base64.getUrlEncoder()
                         .withoutPadding()
                         .encodeToString(withChecksum(Bytes.wrap(encoded())).toArray());

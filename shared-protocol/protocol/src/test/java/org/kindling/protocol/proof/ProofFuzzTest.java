@@ -68,8 +68,19 @@ class ProofFuzzTest {
     }
 
     @FuzzTest(maxDuration = "60s")
+    void mailAroundALink(byte[] bytes) {
+        String mail = new String(bytes, StandardCharsets.UTF_8);
+        WalletLink link = ProofSamples.link();
+        try {
+            assertThat(WalletLink.parse(link.text() + "\n" + mail)).isEqualTo(link);
+        } catch (MalformedException refused) {
+            throw new AssertionError("what follows a link must not hide it", refused);
+        }
+    }
+
+    @FuzzTest(maxDuration = "60s")
     void amount(byte[] bytes) {
-        Unit unit = new Unit("€", bytes.length % (Unit.DECIMALS_MAX + 1));
+        Unit unit = new Unit("EUR", bytes.length % (Unit.DECIMALS_MAX + 1));
         long units;
         try {
             units = unit.parse(new String(bytes, StandardCharsets.UTF_8));

@@ -70,7 +70,8 @@ const withChecksum = content => concat([content, tagged('wallet-link', content).
  */
 export function parseLink(text) {
   check(!/^\s*kindling:/.test(text), 'bad-link', 'This invitation is for a computer. Ask for one for a phone.');
-  for (const {value} of candidates(text, /#join/g)) {
+  // A saved mail has `=3D` for `=` (RFC 2045); no value begins with `3D`.
+  for (const {value} of candidates(text, /#join(?:3D)?/gi)) {
     const bytes = unlessUnreadable(() => fromBase64(value));
     if (bytes && equal(withChecksum(bytes.slice(0, -4)), bytes)) return decode('WalletLink', bytes.slice(0, -4));
   }

@@ -10,6 +10,20 @@ const REPLACED = [0x200c, 0x200d, 0x180e, ...Array.from({length: 80}, (_, i) => 
 const PLAIN = /^(?<whole>\d{0,16})(?:(?<point>[.,])(?<fraction>\d{0,16}))?$/;
 /** Groups of three digits, whose separator is not that of the decimals. */
 const GROUPED = /^(?<whole>[1-9]\d{0,2}([., ])\d{3}(?:\2\d{3}){0,4})(?:(?!\2)[.,](?<fraction>\d{0,16}))?$/;
+/**
+ * The currencies of each sign, as in `Unit` of Java. What `Intl` knows of signs differs between browsers.
+ * @type {Record<string, string[]>}
+ */
+const SIGNS = {
+  '€': ['EUR'],
+  '£': ['GBP'],
+  $: ['USD', 'CAD', 'AUD', 'NZD', 'MXN', 'ARS', 'CLP', 'COP', 'SGD', 'HKD'],
+  '¥': ['JPY', 'CNY'],
+  '₹': ['INR'],
+  R$: ['BRL'],
+  kr: ['DKK', 'ISK', 'NOK', 'SEK'],
+  zł: ['PLN']
+};
 
 /** @type {(unit: Unit, units: number) => string} */
 export function amountNumber({decimals}, units) {
@@ -25,15 +39,7 @@ export const amountText = (unit, units) => `${amountNumber(unit, units)} ${unit.
  * @type {(symbol: string, text: string) => string}
  */
 function withoutUnit(symbol, text) {
-  const currency = {style: 'currency', currency: symbol, currencyDisplay: 'narrowSymbol'};
-  const parts = /^[A-Z]{3}$/.test(symbol)
-    ? new Intl.NumberFormat('en', /** @type {{}} */ (currency)).formatToParts(1)
-    : [];
-  const names = [
-    symbol,
-    symbol.toLowerCase(),
-    ...parts.flatMap(part => (part.type === 'currency' ? [part.value] : []))
-  ];
+  const names = [symbol, symbol.toLowerCase(), ...Object.keys(SIGNS).filter(sign => SIGNS[sign].includes(symbol))];
   const [after, before] = [names.find(name => text.endsWith(name)), names.find(name => text.startsWith(name))];
   return (after ? text.slice(0, -after.length) : text.slice(before?.length)).trim();
 }

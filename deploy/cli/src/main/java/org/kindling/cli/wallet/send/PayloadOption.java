@@ -100,7 +100,7 @@ final class PayloadOption {
 
     private static Payment payment(LedgerWords words, String text) {
         int equals = text.lastIndexOf('=');
-        if (equals < 1 || !text.substring(equals + 1).matches("[0-9].*")) {
+        if (equals < 1 || !text.substring(equals + 1).matches(".*\\p{Nd}.*")) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "'" + text + "' is not ADDRESS=UNITS or NAME=AMOUNT, such as " + words.prefix() + "1…=25");

@@ -1,4 +1,4 @@
-package org.kindling.cli.support;
+package org.kindling.protocol;
 
 import java.util.LinkedHashSet;
 import java.util.List;

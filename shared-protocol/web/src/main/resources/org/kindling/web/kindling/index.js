@@ -47,3 +47,14 @@ export {
   storedName
 } from './text.js';
 export {keyOfWords, newWords, parseWords} from './words.js';
+
+/** @typedef {import('./client.js').Options} Options */
+/** @typedef {import('./client.js').Saved} Saved */
+/** @typedef {import('./codec.js').Message} Message */
+/** @typedef {import('./members.js').Member} Member */
+/** @typedef {import('./outbox.js').Entry} Entry */
+/** @typedef {import('./outbox.js').SharedStore} SharedStore */
+/** @typedef {import('./outbox.js').Store} Store */
+/** @typedef {import('./proofs.js').Proven} Proven */
+/** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
+/** @typedef {import('./text.js').Unit} Unit */

@@ -1,0 +1,25 @@
+// A program that uses the packed package; .ci/package compiles, bundles and runs it.
+import {Client, Key, KindlingError, Outbox, hex, keyOfWords, newWords, parseAmount, signedAsync} from 'kindling-client';
+import type {Entry, Message, ProvenTransaction, Saved, Store, Unit} from 'kindling-client';
+
+/** Only compiled. */
+export async function shop(saved: Saved, key: Key, store: Store, body: Message): Promise<Entry[]> {
+  const client = new Client(saved, {key});
+  const outbox = new Outbox(client, key, store);
+  await outbox.add(body, key.publicKey, 'ticket');
+  await outbox.flush((final: ProvenTransaction) => final.cursor.length);
+  await client.submit(await signedAsync({body}, key));
+  for await (const {id} of client.watch({after: '0', signal: new AbortController().signal})) id satisfies string;
+  // @ts-expect-error An amount is a number.
+  await client.pay('address', '25.50');
+  return store.read();
+}
+
+async function main() {
+  const unit: Unit = {symbol: 'EUR', decimals: 2};
+  const key = await keyOfWords(await newWords(new Uint8Array(32)));
+  const refusal = await Client.connect('no link').catch(error => error instanceof KindlingError && error.code);
+  console.log(parseAmount(unit, '€25'), refusal, hex(await key.signAsync(new Key().publicKey.fill(0))));
+}
+
+main();

@@ -47,6 +47,7 @@
 
     <!-- Versions of run-time libraries. -->
     <accp.version>2.5.0</accp.version>
+    <acme4j.version>4.0.0</acme4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.5.0-jre</guava.version>
@@ -248,6 +249,17 @@
         <groupId>io.swagger.parser.v3</groupId>
         <artifactId>swagger-parser-v3</artifactId>
         <version>${swagger-parser.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.shredzone.acme4j</groupId>
+        <artifactId>acme4j-client</artifactId>
+        <version>${acme4j.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.github.spotbugs</groupId>
+            <artifactId>spotbugs-annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jmdns</groupId>

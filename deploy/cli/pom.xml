@@ -117,11 +117,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.kindling</groupId>
       <artifactId>kindling-tracker</artifactId>
       <version>${project.version}</version>
@@ -225,7 +220,9 @@
                     </jar>
                   </sequential>
                 </macrodef>
-                <unsigned jar="${org.bouncycastle:bcprov-jdk18on:jar}" as="bcprov-jdk18on-${bouncycastle.version}" without="**/jcajce/**,**/jce/**,**/pqc/**,META-INF/services/**"/>
+                <unsigned jar="${org.bouncycastle:bcprov-jdk18on:jar}" as="bcprov-jdk18on-${bouncycastle.version}" without="**/jcajce/provider/**,**/jce/provider/**,**/pqc/**,META-INF/services/**"/>
+                <unsigned jar="${org.bouncycastle:bcpkix-jdk18on:jar}" as="bcpkix-jdk18on-${bouncycastle.version}"/>
+                <unsigned jar="${org.bouncycastle:bcutil-jdk18on:jar}" as="bcutil-jdk18on-${bouncycastle.version}"/>
                 <unsigned jar="${org.eclipse.collections:eclipse-collections:jar}" as="eclipse-collections-${eclipse-collections.version}"/>
                 <unsigned jar="${org.eclipse.collections:eclipse-collections-api:jar}" as="eclipse-collections-api-${eclipse-collections.version}"/>
                 <unsigned jar="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}" as="AmazonCorrettoCryptoProvider-${accp.version}-linux-x86_64"/>

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.DirectoryOption;
+import org.kindling.cli.option.HttpsOption;
 import org.kindling.cli.peer.PeerCommand;
 import org.kindling.cli.support.ShellWord;
 import picocli.CommandLine;
@@ -49,6 +50,9 @@ final class FirstStart {
             description = "Serve the wallet for phones at this address, such as 0.0.0.0:8080 (default: off).")
     private @Nullable String publicListen;
 
+    @Mixin
+    private HttpsOption https;
+
     @Option(names = "--lan", description = "Find peers in the local network, and be found there.")
     private boolean isLan;
 
@@ -60,7 +64,7 @@ final class FirstStart {
     }
 
     boolean servesWallets() {
-        return publicListen != null;
+        return publicListen != null || https.isGiven();
     }
 
     boolean hasAddress() {
@@ -91,6 +95,7 @@ final class FirstStart {
         if (publicListen != null) {
             line.add("--public-listen=" + publicListen);
         }
+        line.addAll(https.arguments());
         if (isLan) {
             line.add("--lan");
         }

@@ -102,7 +102,8 @@ final class ClubFixture implements AutoCloseable {
     }
 
     WalletUrl serveWallets(RunningPeer peer) {
-        return peer.serveWallets(facilities, PublicOptions.plain("127.0.0.1", 0));
+        peer.serveWallets(facilities, PublicOptions.plain("127.0.0.1", 0));
+        return peer.walletUrl().orElseThrow();
     }
 
     void stop(String name) {

@@ -252,6 +252,7 @@ final class ArchitectureTest {
         check(onlyIn("com.google.protobuf..", PROTOCOL));
         check(onlyIn(SCHEMA, PROTOCOL));
         check(onlyIn("com.hazelcast..", "org.kindling.tracker.cluster.."));
+        check(onlyIn("org.shredzone..", "org.kindling.peer.shell.acme.."));
         check(onlyIn("javax.jmdns..", "org.kindling.peer.shell.seed.."));
         check(onlyIn("io.netty.resolver.dns..", "org.kindling.peer.shell.seed.."));
         check(onlyIn("org.mapdb..", "org.kindling.peer.shell.disk.index.."));

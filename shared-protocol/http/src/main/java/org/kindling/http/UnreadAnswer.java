@@ -32,6 +32,7 @@ final class UnreadAnswer extends ChannelOutboundHandlerAdapter {
     static void watch(HttpConnection connection) {
         if (connection instanceof HttpServerConnection served) {
             served.channelHandlerContext().pipeline().addFirst(new UnreadAnswer());
+            UnreadStreams.watch(served.channelHandlerContext().channel());
         }
     }
 

@@ -4,10 +4,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.ServerSSLOptions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 import org.kindling.tracker.tls.ServerCertificate.Content;
 import org.slf4j.Logger;
@@ -15,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The certificate of a running HTTPS server, replaced when its files change. New connections use the new one; an
- * invalid one is ignored.
+ * invalid one never replaces a valid one.
  *
  * <p>Files are read on a worker thread, everything else runs on the context of the server.
  */
@@ -28,29 +32,59 @@ public final class RenewedCertificate {
     private final Vertx vertx;
     private final CertificateFiles files;
     private final InstantSource clock;
+    private final UnaryOperator<X509KeyManager> keys;
+    private final boolean isRequired;
     private final long timer;
-    private ServerCertificate current;
+    private Optional<ServerCertificate> current = Optional.empty();
     private @Nullable HttpServer server;
-    private String lastFailure = "";
+    private boolean isConfigured;
+    private boolean usesAlpn;
+    private Optional<Throwable> failure = Optional.empty();
+    private String loggedFailure = "";
     private boolean hasWarnedOfEnd;
 
-    private RenewedCertificate(Vertx vertx, CertificateFiles files, InstantSource clock, ServerCertificate first) {
+    private RenewedCertificate(
+            Vertx vertx,
+            CertificateFiles files,
+            InstantSource clock,
+            UnaryOperator<X509KeyManager> keys,
+            boolean isRequired) {
         this.vertx = vertx;
         this.files = files;
         this.clock = clock;
-        this.current = first;
+        this.keys = keys;
+        this.isRequired = isRequired;
         this.timer = vertx.setPeriodic(LOOK_MILLIS, look -> watch());
     }
 
-    /** Reads the files; fails with {@link InvalidCertificate} if they cannot be used. */
+    /** Reads the files; fails with {@link InvalidCertificate} if they cannot be used. Logs later problems. */
     public static Future<RenewedCertificate> open(Vertx vertx, CertificateFiles files, InstantSource clock) {
-        return vertx.executeBlocking(() -> ServerCertificate.of(vertx, files, Content.of(files), clock.instant()))
-                .map(first -> new RenewedCertificate(vertx, files, clock, first));
+        RenewedCertificate opened = new RenewedCertificate(vertx, files, clock, UnaryOperator.identity(), true);
+        return opened.renew().map(opened).onFailure(invalid -> opened.close());
+    }
+
+    /**
+     * Reads the files, and never fails: without a certificate all handshakes fail until there is one, and one that is
+     * not valid by this clock is used for lack of a better one. The caller reports {@link #failure} and the dates.
+     *
+     * @param keys may add further keys to those of the certificate
+     */
+    public static Future<RenewedCertificate> openOrAwait(
+            Vertx vertx, CertificateFiles files, InstantSource clock, UnaryOperator<X509KeyManager> keys) {
+        RenewedCertificate opened = new RenewedCertificate(vertx, files, clock, keys, false);
+        return opened.renew().map(opened).otherwise(opened);
     }
 
     /** Has a server that is about to be created use the certificate. */
     public void configure(HttpServerOptions options) {
-        options.setSsl(true).setKeyCertOptions(current.options().getKeyCertOptions());
+        isConfigured = true;
+        usesAlpn = options.isUseAlpn();
+        options.setSsl(true)
+                .setKeyCertOptions(wrapped(current.map(ServerCertificate::keys).orElseGet(ServerCertificate::noKeys)));
+    }
+
+    private KeyCertOptions wrapped(X509KeyManager own) {
+        return KeyCertOptions.wrap(keys.apply(own));
     }
 
     /** Has the server use later certificates. */
@@ -60,7 +94,23 @@ public final class RenewedCertificate {
 
     /** A host name for which the certificate is valid. */
     public Optional<String> name() {
-        return current.name();
+        return hosts().flatMap(CertifiedHosts::name);
+    }
+
+    /** Of the certificate in use. */
+    public Optional<CertifiedHosts> hosts() {
+        return current.map(ServerCertificate::hosts);
+    }
+
+    /** Why the present content of the files is not used. */
+    public Optional<String> failure() {
+        return failure.map(Throwable::getMessage);
+    }
+
+    /** Whether the reason is that only one file is named, and that it lacks the key. */
+    public boolean isKeyUnnamed() {
+        return failure.filter(reason -> reason instanceof InvalidCertificate invalid && invalid.isKeyUnnamed())
+                .isPresent();
     }
 
     /**
@@ -69,54 +119,75 @@ public final class RenewedCertificate {
      * @return a description of the certificate in use; fails with {@link InvalidCertificate} if the old one stays
      */
     public Future<String> renew() {
-        ServerCertificate known = current;
-        return vertx.executeBlocking(() -> {
-                    Content content = Content.of(files);
-                    return content.equals(known.content())
-                            ? known
-                            : ServerCertificate.of(vertx, files, content, clock.instant());
-                })
-                .compose(this::use)
-                .map(used -> "the certificate of " + current.name().orElse("this tracker") + " is valid until "
-                        + current.until());
+        Optional<ServerCertificate> known = current;
+        return vertx.executeBlocking(() -> read(known))
+                .compose(next -> use(next).map(next.hosts()))
+                .onComplete(used -> failure = Optional.ofNullable(used.cause()))
+                .map(used -> "the certificate of " + subject(used) + " is valid until " + used.until());
+    }
+
+    private ServerCertificate read(Optional<ServerCertificate> known) throws InvalidCertificate {
+        Content content = Content.of(files);
+        if (known.isPresent() && content.equals(known.get().content())) {
+            return known.get();
+        }
+        Instant now = clock.instant();
+        boolean mustBeValid =
+                isRequired || known.filter(old -> old.hosts().isValid(now)).isPresent();
+        return ServerCertificate.of(vertx, files, content, Optional.of(now).filter(any -> mustBeValid));
     }
 
     private Future<?> use(ServerCertificate next) {
         HttpServer running = server;
-        if (running == null || next.content().equals(current.content())) {
+        if (!isConfigured) {
+            current = Optional.of(next);
+        }
+        if (running == null || current.map(ServerCertificate::content).equals(Optional.of(next.content()))) {
             return Future.succeededFuture();
         }
-        return running.updateSSLOptions(next.options()).onSuccess(updated -> {
-            current = next;
-            hasWarnedOfEnd = false;
-            LOG.info(
-                    "uses the new certificate of {}, valid until {}",
-                    next.name().orElse("this tracker"),
-                    next.until());
-        });
+        return running.updateSSLOptions(new ServerSSLOptions()
+                        .setKeyCertOptions(wrapped(next.keys()))
+                        .setUseAlpn(usesAlpn))
+                .onSuccess(updated -> {
+                    current = Optional.of(next);
+                    hasWarnedOfEnd = false;
+                    LOG.info(
+                            "uses the new certificate of {}, valid until {}",
+                            subject(next.hosts()),
+                            next.hosts().until());
+                });
+    }
+
+    private static String subject(CertifiedHosts hosts) {
+        return hosts.preferring("").orElse("this server");
     }
 
     private void watch() {
-        renew().onSuccess(same -> lastFailure = "").onFailure(failure -> {
-            String reason = String.valueOf(failure.getMessage());
-            if (!reason.equals(lastFailure)) {
-                lastFailure = reason;
-                LOG.warn("keeps the old certificate, valid until {}: {}", current.until(), reason);
+        Future<String> renewed = renew();
+        if (!isRequired) {
+            return;
+        }
+        renewed.onSuccess(same -> loggedFailure = "").onFailure(invalid -> {
+            String reason = String.valueOf(invalid.getMessage());
+            if (!reason.equals(loggedFailure)) {
+                loggedFailure = reason;
+                hosts().ifPresent(
+                                old -> LOG.warn("keeps the old certificate, valid until {}: {}", old.until(), reason));
             }
         });
-        if (!hasWarnedOfEnd && current.isNearEnd(clock.instant())) {
+        List<String> warnings = warnings(clock.instant());
+        if (!hasWarnedOfEnd && !warnings.isEmpty()) {
             hasWarnedOfEnd = true;
-            warnings(clock.instant()).forEach(LOG::warn);
+            warnings.forEach(LOG::warn);
         }
     }
 
     /** What the operator should correct. */
     public List<String> warnings(Instant now) {
-        if (!current.isNearEnd(now)) {
-            return List.of();
-        }
-        String end = now.isAfter(current.until()) ? "expired at " : "expires at ";
-        return List.of("The TLS certificate " + end + current.until() + " and has not been renewed.");
+        return hosts().filter(own -> own.isNearEnd(now)).stream()
+                .map(own -> "The TLS certificate " + (now.isAfter(own.until()) ? "expired at " : "expires at ")
+                        + own.until() + " and has not been renewed.")
+                .toList();
     }
 
     public void close() {

@@ -2,9 +2,7 @@ package org.kindling.tracker.tls;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.ServerSSLOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,34 +24,32 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.identity.IpAddress;
 
 /**
- * A certificate with its key, checked: it is valid now, and the key belongs to it.
+ * A certificate with its key, checked: the key belongs to it.
  *
  * @param content of both files
- * @param name the first host name of the certificate that is no pattern
  */
-record ServerCertificate(Content content, X509KeyManager keys, Optional<String> name, Instant from, Instant until) {
+record ServerCertificate(Content content, X509KeyManager keys, CertifiedHosts hosts) {
     private static final int DNS_NAME = 2;
+    private static final int IP_ADDRESS = 7;
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END PRIVATE KEY-----");
     /** The key store stays in memory. */
     private static final char[] NO_PASSWORD = {};
-
-    /** A certificate near its end was not renewed in time: ACME clients renew in the last third. */
-    private static final int LAST_PART = 10;
 
     /** The content of both files. */
     record Content(Bytes certificate, Bytes key) {
@@ -78,21 +74,29 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
         }
     }
 
-    static ServerCertificate of(Vertx vertx, CertificateFiles files, Content content, Instant now)
+    /** @param now when it must be valid; empty for any time */
+    static ServerCertificate of(Vertx vertx, CertificateFiles files, Content content, Optional<Instant> now)
             throws InvalidCertificate {
         List<X509Certificate> chain = chain(files.certificate(), content.certificate());
         X509Certificate own = chain.get(0);
         Instant from = own.getNotBefore().toInstant();
         Instant until = own.getNotAfter().toInstant();
-        if (now.isAfter(until)) {
+        if (now.filter(until::isBefore).isPresent()) {
             throw new InvalidCertificate(
                     "the certificate in '" + files.certificate() + "' expired at " + until + "; renew it");
         }
-        if (now.isBefore(from)) {
+        if (now.filter(from::isAfter).isPresent()) {
             throw new InvalidCertificate("the certificate in '" + files.certificate() + "' is valid only from " + from
                     + " on; is the clock of this machine right?");
         }
-        return new ServerCertificate(content, keys(vertx, files, content, chain), name(own), from, until);
+        List<String> addresses = names(own, IP_ADDRESS)
+                .flatMap(text -> IpAddress.parse(text).stream())
+                .map(IpAddress::text)
+                .toList();
+        List<String> names =
+                names(own, DNS_NAME).filter(name -> !name.startsWith("*")).toList();
+        return new ServerCertificate(
+                content, keys(vertx, files, content, chain), new CertifiedHosts(names, addresses, from, until));
     }
 
     private static List<X509Certificate> chain(Path file, Bytes pem) throws InvalidCertificate {
@@ -121,7 +125,7 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
         X509Certificate own = chain.get(0);
         String text = Pem.keys(content.key());
         if (text.isEmpty() && files.key().equals(files.certificate())) {
-            throw new InvalidCertificate(
+            throw InvalidCertificate.keyUnnamed(
                     "'" + files.key() + "' has a certificate but no private key; name the file with"
                             + " the key, such as privkey.pem, with --tls-key FILE");
         }
@@ -200,26 +204,25 @@ record ServerCertificate(Content content, X509KeyManager keys, Optional<String> 
         }
     }
 
-    private static Optional<String> name(X509Certificate own) {
+    private static Stream<String> names(X509Certificate own, int kind) {
         try {
             Collection<List<?>> names = own.getSubjectAlternativeNames();
             return names == null
-                    ? Optional.empty()
-                    : names.stream()
-                            .filter(name -> name.get(0).equals(DNS_NAME))
-                            .map(name -> String.valueOf(name.get(1)))
-                            .filter(name -> !name.startsWith("*"))
-                            .findFirst();
+                    ? Stream.empty()
+                    : names.stream().filter(name -> name.get(0).equals(kind)).map(name -> String.valueOf(name.get(1)));
         } catch (CertificateException e) {
-            return Optional.empty();
+            return Stream.empty();
         }
     }
 
-    ServerSSLOptions options() {
-        return new ServerSSLOptions().setKeyCertOptions(KeyCertOptions.wrap(keys));
-    }
-
-    boolean isNearEnd(Instant now) {
-        return now.isAfter(until.minus(from.until(until, ChronoUnit.SECONDS) / LAST_PART, ChronoUnit.SECONDS));
+    /** For a server that has no certificate yet. */
+    static X509KeyManager noKeys() {
+        try {
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(null, NO_PASSWORD);
+            return manager(factory.getKeyManagers());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM has no TLS", e);
+        }
     }
 }

@@ -8,11 +8,14 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.peer.shell.acme.AcmeOptions;
 import org.kindling.peer.shell.api.wallet.PublicOptions;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.tracker.front.AddressRange;
 import org.kindling.tracker.front.TrustedProxies;
+import org.kindling.tracker.gate.HostNames;
 import org.kindling.tracker.tls.CertificateFiles;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of the listener for wallets. */
@@ -51,24 +54,37 @@ public final class PublicOption {
             description = "Believe the header X-Forwarded-For of this reverse proxy; needs --public-url.")
     private @Nullable List<String> proxies;
 
+    @Mixin
+    private HttpsOption https;
+
     /** Empty if the listener is off. */
     public Optional<PublicOptions> options() {
         require(
-                listen != null || url == null && certificate == null && proxies == null,
+                listen != null || https.isGiven() || url == null && certificate == null && proxies == null,
                 "the options --public-… need --public-listen HOST:PORT");
         require(key == null || certificate != null, "--public-key needs --public-certificate FILE");
         require(
                 proxies == null || url != null,
                 "--public-proxy needs --public-url URL, the address of the proxy for wallets");
-        if (listen == null) {
+        require(
+                certificate == null || !https.isGiven(),
+                "--https obtains a certificate itself; leave out --public-certificate and --public-key. If they are"
+                        + " remembered: kindling options --forget public-certificate,public-key");
+        Optional<AcmeOptions> acme = https.options();
+        if (listen == null && acme.isEmpty()) {
             return Optional.empty();
         }
-        HostPort at = HostPort.parse(listen, "--public-listen");
+        HostPort at =
+                listen == null ? new HostPort("0.0.0.0", AcmeOptions.PORT) : HostPort.parse(listen, "--public-listen");
+        Optional<WalletUrl> reached = Optional.ofNullable(url)
+                .or(() -> acme.map(own -> "https://" + HostNames.bracketed(own.name())))
+                .map(text -> parsed("--public-url", text, WalletUrl::parse));
         return Optional.of(new PublicOptions(
                 at.host(),
                 at.port(),
-                Optional.ofNullable(url).map(text -> parsed("--public-url", text, WalletUrl::parse)),
+                reached,
                 Optional.ofNullable(certificate).map(file -> new CertificateFiles(file, key == null ? file : key)),
+                acme,
                 new TrustedProxies(Optional.ofNullable(proxies).orElse(List.of()).stream()
                         .map(text -> parsed("--public-proxy", text, AddressRange::parse))
                         .toList())));

@@ -8,6 +8,7 @@ import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.api.link.DiscoveryAnswer.Status;
 import org.kindling.api.link.ReachabilityAnswer;
 import org.kindling.api.status.RepairLog;
+import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.identity.NetworkId;
 
@@ -46,7 +47,8 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
                 Answer<DiscoveryAnswer.Independence> independence,
                 Optional<Answer<RepairLog>> repairs,
                 Optional<List<String>> unchecked,
-                Optional<Answer<ReachabilityAnswer>> reachability)
+                Optional<Answer<ReachabilityAnswer>> reachability,
+                Optional<WalletsAnswer.Listener> wallets)
                 implements Figures {}
 
         record OfCapsule(NetworkId network) implements Figures {}
@@ -107,6 +109,8 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
         /** The loss of one peer would split the network. */
         DEPENDS_ON_ONE_PEER,
         STALE_TIP,
+        /** The public listener lacks a valid certificate or a URL, now or soon. */
+        WALLETS_UNREACHABLE,
         /** The statements of a source of peers contradict what this peer sees. */
         SUSPECT_SOURCE,
         NO_NETWORK_CONNECTION,

@@ -18,6 +18,7 @@ import org.kindling.api.status.OwnMembership;
 import org.kindling.api.status.RepairLog;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
+import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
 import org.kindling.cli.peer.DoctorReport.Way;
@@ -35,9 +36,14 @@ final class PeerCheck {
     /**
      * @param isReady whether {@code /readyz} says so
      * @param members for the names of cut peers
+     * @param wallets the public listener, if the peer has one and reports it
      */
     static DoctorReport of(
-            Answer<StatusAnswer> answer, FinalityAnswer finality, boolean isReady, List<MemberAnswer> members) {
+            Answer<StatusAnswer> answer,
+            FinalityAnswer finality,
+            boolean isReady,
+            List<MemberAnswer> members,
+            Optional<WalletsAnswer.Listener> wallets) {
         StatusAnswer status = answer.value();
         List<Way> ways = status.discovery().sources().stream()
                 .map(source ->
@@ -46,13 +52,19 @@ final class PeerCheck {
         Remedies remedies = Remedies.of(ways, failures(status.discovery()));
         List<Complaint> complaints = complaints(status, finality, isReady, remedies, Steps.of(status, members));
         ways.forEach(way -> complaint(way, status).ifPresent(complaints::add));
+        wallets.flatMap(WalletsAnswer.Listener::warning)
+                .ifPresent(warning ->
+                        complaints.add(new Complaint(Reason.WALLETS_UNREACHABLE, warning.words(), warning.remedy())));
+        List<String> lines = lines(status, finality, members);
+        wallets.flatMap(WalletsAnswer.Listener::describe).ifPresent(words -> lines.add("wallets           " + words));
         DoctorReport.Figures figures = new DoctorReport.Figures.OfPeer(
                 status.links(),
                 answer.part(status.discovery().independence()),
                 status.repairs().map(answer::part),
                 unchecked(status),
-                status.discovery().reachability().map(answer::part));
-        return new DoctorReport(lines(status, finality, members), ways, complaints, figures);
+                status.discovery().reachability().map(answer::part),
+                wallets);
+        return new DoctorReport(lines, ways, complaints, figures);
     }
 
     private static List<String> lines(StatusAnswer status, FinalityAnswer finality, List<MemberAnswer> members) {

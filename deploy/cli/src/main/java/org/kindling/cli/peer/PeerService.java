@@ -129,6 +129,10 @@ public final class PeerService {
         PeerOptions options = production.unlock(locked);
         ApiAddress apiAddress = apiAddress();
         Optional<PublicOptions> forWallets = wallets.options();
+        if (isProxied() && forWallets.flatMap(PublicOptions::acme).isPresent()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--https would reach its authority without --proxy; leave one of them out");
+        }
         ShutdownSignal.prepareToStart();
         Facilities facilities = Facilities.open(seeds.wayOut());
         AdaptiveHeap heap = AdaptiveHeap.start(facilities.vertx());

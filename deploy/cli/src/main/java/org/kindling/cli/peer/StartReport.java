@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.api.status.StatusAnswer;
+import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.option.CapsuleAdvice;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.Printer;
@@ -95,11 +96,10 @@ public final class StartReport {
         lines.add("peers     " + listening());
         lines.add("API       " + peer.apiUrl() + "  (also a status page; the token is in " + data.resolve("api.token")
                 + ")");
-        peer.walletUrl()
-                .ifPresent(url -> lines.add("wallets   " + url
-                        + (url.text().startsWith("http:") && !url.isLoopback()
-                                ? "  (not encrypted: only for a network that you trust)"
-                                : "")));
+        peer.node()
+                .publicListener()
+                .flatMap(WalletsAnswer.Listener::describe)
+                .ifPresent(words -> lines.add("wallets   " + words));
         lines.add(
                 "trackers  " + (trackers.isEmpty() ? "none; add one with --tracker URL" : String.join(", ", trackers)));
         lines.add(production.describe(peer.node().spec(), status, data, missingKey.isPresent()));

@@ -3,6 +3,7 @@ package org.kindling.cli.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.kindling.api.chain.FinalityAnswer;
@@ -253,7 +254,8 @@ class PeerCheckTest {
                 SampleJson.answer(star, StatusAnswer.class),
                 SampleJson.answer("{}", FinalityAnswer.class).value(),
                 true,
-                List.of(member));
+                List.of(member),
+                Optional.empty());
 
         assertThat(report.lines())
                 .contains("depends on        Anna (a1a1a1a1), peer b2b2b2b2, this peer (00000000)")
@@ -301,6 +303,7 @@ class PeerCheckTest {
                 SampleJson.answer(status, StatusAnswer.class),
                 SampleJson.answer(finality, FinalityAnswer.class).value(),
                 isReady,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.http.AllowedOrigins;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.acme.AcmeOptions;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiOptions;
 import org.kindling.peer.shell.api.ApiServer;
@@ -94,21 +96,26 @@ public final class RunningPeer implements AutoCloseable {
     }
 
     /** Starts the public listener, which stops with the peer. */
-    public WalletUrl serveWallets(Facilities facilities, PublicOptions options) {
+    public void serveWallets(Facilities facilities, PublicOptions options) {
         try {
-            PublicServer server = Await.result(
-                    PublicServer.start(facilities.vertx(), node, options),
-                    "cannot serve wallets at " + options.host() + ":" + options.port());
-            wallets = Optional.of(server);
-            return server.url();
+            wallets = Optional.of(Await.result(
+                    PublicServer.start(facilities.vertx(), node, options, directory),
+                    "cannot serve wallets at " + options.host() + ":" + options.port()));
         } catch (StartFailed e) {
-            throw explained(e, "--public-listen", options.host(), options.port());
+            StartFailed explained = explained(e, "--public-listen", options.host(), options.port());
+            if (options.acme().isEmpty() || options.port() != AcmeOptions.PORT) {
+                throw explained;
+            }
+            throw new StartFailed(
+                    explained.getMessage() + ". With --https, port " + AcmeOptions.PORT
+                            + " must then be forwarded to it",
+                    e);
         }
     }
 
-    /** Empty without a public listener. */
+    /** Empty without a public listener, and while its certificate names no host. */
     public Optional<WalletUrl> walletUrl() {
-        return wallets.map(PublicServer::url);
+        return node.publicListener().flatMap(WalletsAnswer.Listener::url).map(WalletUrl::new);
     }
 
     public PeerNode node() {

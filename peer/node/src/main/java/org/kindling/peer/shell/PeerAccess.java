@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
@@ -86,6 +87,14 @@ public interface PeerAccess {
     default Optional<AbsentKey> absentKey() {
         return Optional.empty();
     }
+
+    /** The state of the listener for wallets; empty without one. */
+    default Optional<WalletsAnswer.Listener> publicListener() {
+        return Optional.empty();
+    }
+
+    /** Called by that listener. */
+    default void publicListener(WalletsAnswer.Listener state) {}
 
     /**
      * State of the data directory.

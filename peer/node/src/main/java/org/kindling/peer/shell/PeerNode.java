@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
@@ -88,6 +89,7 @@ public final class PeerNode implements PeerAccess {
     private final AddressWatch addressWatch;
     private final DuplicateNode duplicateNode = new DuplicateNode();
     private volatile Optional<AbsentKey> absentKey = Optional.empty();
+    private volatile Optional<WalletsAnswer.Listener> publicListener = Optional.empty();
     private final LoneMinerWarning loneMinerWarning = new LoneMinerWarning();
     private final NatWarning natWarning = new NatWarning();
     private final Promise<Void> filesClosed = Promise.promise();
@@ -279,6 +281,16 @@ public final class PeerNode implements PeerAccess {
     @Override
     public Optional<AbsentKey> absentKey() {
         return absentKey;
+    }
+
+    @Override
+    public Optional<WalletsAnswer.Listener> publicListener() {
+        return publicListener;
+    }
+
+    @Override
+    public void publicListener(WalletsAnswer.Listener state) {
+        publicListener = Optional.of(state);
     }
 
     /** Leaves the network: sends what is queued, writes what must be kept and closes the files. */

@@ -30,6 +30,11 @@ public record WalletUrl(String text) {
         return text.matches("https?://(localhost|127\\.[0-9.]+|\\[::1])(:.*)?");
     }
 
+    /** Whether it has a name that a peer announces in its local network, beside the URL with its address. */
+    public boolean isLanName() {
+        return text.matches("http://kindling-[0-9a-f]{12}\\.local(:.*)?");
+    }
+
     @Override
     public String toString() {
         return text;

@@ -168,7 +168,7 @@ final class Routes {
 
     private void proofs(ProofRoutes proofs) {
         serve(PeerRoutes.PROOF, proofs::proof);
-        serve(PeerRoutes.WALLETS, context -> proofs.wallets());
+        serve(PeerRoutes.WALLETS, context -> proofs.walletsForOperator());
     }
 
     private void members(MemberRoutes members) {

@@ -11,6 +11,7 @@ import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.tracker.OwnAddress;
 
 /**
  * What a peer knows about the routers between itself and the other peers.
@@ -43,7 +44,7 @@ public record NatSituation(
                 reachability,
                 reachability.port() == 0
                         ? Optional.empty()
-                        : LanAddress.towards(Stream.concat(reachability.observed().stream(), failedDials.stream())),
+                        : lanAddress(view, Stream.concat(reachability.observed().stream(), failedDials.stream())),
                 !own.isEmpty() && own.stream().allMatch(Endpoint::isLoopback),
                 view.links(),
                 failedDials,
@@ -51,6 +52,16 @@ public record NatSituation(
                         .filter(source -> source.kind().equals("tracker"))
                         .toList(),
                 cutPeers);
+    }
+
+    /** The address to which the router must forward, if the peer has to do with public IPv4 addresses at all. */
+    private static Optional<IpAddress> lanAddress(PeerView view, Stream<Endpoint> seen) {
+        if (seen.flatMap(endpoint -> endpoint.ip().stream()).noneMatch(ip -> ip.isIpv4() && ip.isPublic())) {
+            return Optional.empty();
+        }
+        List<String> stated =
+                view.configuredEndpoints().stream().map(Endpoint::host).toList();
+        return OwnAddress.forOthers("0.0.0.0", stated).flatMap(IpAddress::parse).filter(own -> !own.isPublic());
     }
 
     private static boolean isInInternet(Endpoint endpoint) {

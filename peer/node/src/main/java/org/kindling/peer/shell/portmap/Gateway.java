@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.tracker.OwnAddress;
 
 /**
  * The default gateway of one address family, and this machine as it sees it.
@@ -59,11 +60,12 @@ record Gateway(InetAddress address, InetAddress local, int pcpPort, List<InetSoc
             throw new IOException("the peer listens only on " + ip(listening));
         }
         InetAddress router = DefaultRoute.gateway(family);
-        InetAddress outbound = sourceTowards(InetAddress.getByName(family.beyond));
+        InetAddress outbound = OwnAddress.towards(InetAddress.getByName(family.beyond));
         InetAddress local = listening.isAnyLocalAddress() ? outbound : listening;
         // With a VPN, a mapping would reveal the address that the VPN hides.
         if (!Objects.equals(
-                NetworkInterface.getByInetAddress(local), NetworkInterface.getByInetAddress(sourceTowards(router)))) {
+                NetworkInterface.getByInetAddress(local),
+                NetworkInterface.getByInetAddress(OwnAddress.towards(router)))) {
             throw new IOException("the peer's address " + ip(local) + " is not in the network of the router "
                     + ip(router) + ", as with a VPN");
         }
@@ -73,14 +75,6 @@ record Gateway(InetAddress address, InetAddress local, int pcpPort, List<InetSoc
                 local,
                 PCP_PORT,
                 List.of(new InetSocketAddress(router, SSDP_PORT), new InetSocketAddress(Ssdp.GROUP, SSDP_PORT)));
-    }
-
-    private static InetAddress sourceTowards(InetAddress target) throws IOException {
-        try (DatagramChannel unused = DatagramChannel.open()) {
-            return unused.connect(new InetSocketAddress(target, PCP_PORT))
-                    .socket()
-                    .getLocalAddress();
-        }
     }
 
     static IpAddress ip(InetAddress address) {

@@ -104,7 +104,7 @@ public final class LanSeed {
         List<JmDNS> joined = new ArrayList<>();
         try {
             for (InetAddress address : LanAddresses.of(reached, scope)) {
-                JmDNS responder = JmDNS.create(address, "kindling-" + self.hex());
+                JmDNS responder = Responders.open(address, "kindling-" + self.hex());
                 joined.add(responder);
                 if (scope != Scope.NONE) {
                     responder.registerService(ServiceInfo.create(

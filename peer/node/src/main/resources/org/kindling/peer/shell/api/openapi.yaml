@@ -456,7 +456,22 @@ components:
     Wallets:
       type: object
       required: [urls]
-      properties: {urls: {type: array, items: {type: string}}, link: {type: string, description: "opens the network in a wallet"}}
+      properties:
+        urls: {type: array, items: {type: string}}
+        link: {type: string, description: "opens the network in a wallet"}
+        listener:
+          type: object
+          description: "The public listener of this peer; not told at that listener"
+          properties:
+            url: {type: string, description: "absent while its certificate names no host"}
+            lanUrl: {type: string, description: "with the name that the peer announces in the local network"}
+            certifiedUntil: {type: string, format: date-time}
+            warning:
+              type: object
+              required: [words, remedy]
+              properties: {words: {type: string}, remedy: {type: string}}
+              additionalProperties: false
+          additionalProperties: false
       additionalProperties: false
     Unit:
       type: object

@@ -41,6 +41,7 @@ import org.kindling.protocol.ledger.Height;
  */
 public final class FinalStreams {
     private static final int ADDRESSES_MAX = 16;
+    private static final int PER_CONNECTION_MAX = 8;
     private static final int NEW_BLOCKS_MAX = 16;
     private static final long RETRY_MILLIS = 250;
     private static final long KEEP_ALIVE_MILLIS = 10_000;
@@ -64,14 +65,16 @@ public final class FinalStreams {
     private record Last(long height, Hash block) {}
 
     private static final class Reader {
+        private final HttpConnection connection;
         private final HttpServerResponse response;
         private final FinalScan scan;
         private final Supplier<Future<Boolean>> isAdmitted;
         private Cursor cursor;
         private boolean hasPosition;
 
-        Reader(HttpServerResponse response, FinalScan scan, Supplier<Future<Boolean>> isAdmitted, Cursor cursor) {
-            this.response = response;
+        Reader(RoutingContext context, FinalScan scan, Supplier<Future<Boolean>> isAdmitted, Cursor cursor) {
+            this.connection = context.request().connection();
+            this.response = context.response();
             this.scan = scan;
             this.isAdmitted = isAdmitted;
             this.cursor = cursor;
@@ -120,9 +123,7 @@ public final class FinalStreams {
                 .onFailure(error -> ApiReply.failure(context, error))
                 .onSuccess(now -> {
                     finalised(now);
-                    start(
-                            context,
-                            new Reader(context.response(), scan, isAdmitted, after.orElse(Cursor.endOf(now.height()))));
+                    start(context, new Reader(context, scan, isAdmitted, after.orElse(Cursor.endOf(now.height()))));
                 });
     }
 
@@ -142,6 +143,11 @@ public final class FinalStreams {
         if (reader.response.closed()) {
             return;
         }
+        if (connections().filter(reader.connection::equals).count() >= PER_CONNECTION_MAX) {
+            new Problem(429, "too-many-requests", "Too many requests", "close other streams of this connection")
+                    .answer(context);
+            return;
+        }
         reader.response
                 .putHeader("Content-Type", PeerRoutes.FINAL_EVENTS.mediaType())
                 .putHeader("X-Accel-Buffering", "no");
@@ -149,13 +155,18 @@ public final class FinalStreams {
             reader.response.end();
             return;
         }
-        listens.accept(context.request().connection());
+        listens.accept(reader.connection);
         reader.response.setChunked(true).write(": final transactions\n\n");
         reader.response.closeHandler(closed -> remove(reader));
         reader.response.drainHandler(drained -> wake(reader));
         announced = readers.isEmpty() ? last.height() : announced;
         readers.add(reader);
         wake(reader);
+    }
+
+    /** The connection of each stream; with HTTP/2 several streams share one. */
+    public Stream<HttpConnection> connections() {
+        return readers.stream().map(reader -> reader.connection);
     }
 
     private void remove(Reader reader) {

@@ -89,6 +89,10 @@ public final class ProofRoutes {
                 .toList();
     }
 
+    public Future<WalletsAnswer> walletsForOperator() {
+        return wallets().map(all -> new WalletsAnswer(all.urls(), all.link(), peer.publicListener()));
+    }
+
     public Future<WalletsAnswer> wallets() {
         return peer.ask(view -> {
             List<WalletUrl> urls = view.walletUrls().stream().limit(URLS_MAX).toList();

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api.wallet;
 
 import java.util.Optional;
+import org.kindling.peer.shell.acme.AcmeOptions;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.tracker.front.TrustedProxies;
 import org.kindling.tracker.tls.CertificateFiles;
@@ -10,7 +11,8 @@ import org.kindling.tracker.tls.CertificateFiles;
  *
  * @param port 0 for any free one
  * @param url under which wallets reach it; empty to derive it from the certificate or the address
- * @param certificate empty for plain HTTP
+ * @param certificate files of the operator; empty for plain HTTP or an ordered certificate
+ * @param acme present if the peer orders its certificate
  * @param proxies whose forwarded addresses are believed
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
@@ -19,8 +21,10 @@ public record PublicOptions(
         int port,
         Optional<WalletUrl> url,
         Optional<CertificateFiles> certificate,
+        Optional<AcmeOptions> acme,
         TrustedProxies proxies) {
     public static PublicOptions plain(String host, int port) {
-        return new PublicOptions(host, port, Optional.empty(), Optional.empty(), TrustedProxies.none());
+        return new PublicOptions(
+                host, port, Optional.empty(), Optional.empty(), Optional.empty(), TrustedProxies.none());
     }
 }

@@ -5,22 +5,27 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import java.time.InstantSource;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.api.wallet.WalletsAnswer.Warning;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.RemoteAddress;
-import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.light.FinalStreams;
+import org.kindling.peer.shell.seed.LanName;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.WalletUrl;
-import org.kindling.tracker.OwnAddress;
-import org.kindling.tracker.gate.HostNames;
-import org.kindling.tracker.tls.RenewedCertificate;
+import org.kindling.tracker.tls.CertifiedHosts;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The public listener of a peer, on an event loop of its own, so that its clients cannot delay the operator's API. */
 public final class PublicServer {
@@ -29,34 +34,34 @@ public final class PublicServer {
     /** Enough for thirty phones behind one router. */
     static final int CONNECTIONS_PER_HOST_MAX = 256;
 
+    private static final Logger LOG = LoggerFactory.getLogger(PublicServer.class);
     private static final long IDLE_MILLIS = 30_000;
     private static final long SWEEP_MILLIS = 2_000;
 
+    private static final Warning NO_URL = new Warning(
+            "links cannot name this peer, because its certificate names no single host",
+            "name the URL for phones with --public-url https://HOST");
+
     private final Vertx vertx;
     private final String deployment;
-    private final Listener listener;
 
-    private PublicServer(Vertx vertx, String deployment, Listener listener) {
+    private PublicServer(Vertx vertx, String deployment) {
         this.vertx = vertx;
         this.deployment = deployment;
-        this.listener = listener;
     }
 
-    /** Starts it, and has the peer tell its links; fails if the port is taken or the certificate is invalid. */
-    public static Future<PublicServer> start(Vertx vertx, PeerAccess peer, PublicOptions options) {
-        Listener listener = new Listener(peer, options);
-        return vertx.deployVerticle(listener)
-                .map(deployment -> new PublicServer(vertx, deployment, listener))
-                .compose(server -> peer.instruct(new Instruction.ServeWallets(server.url()))
-                        .map(server));
-    }
-
-    public WalletUrl url() {
-        return listener.url();
-    }
-
-    public int port() {
-        return listener.port;
+    /**
+     * Starts it, and has the peer tell its links; fails if the port is taken. Its state is {@link
+     * PeerAccess#publicListener()}.
+     *
+     * @param data the data directory of the peer
+     */
+    public static Future<PublicServer> start(Vertx vertx, PeerAccess peer, PublicOptions options, Path data) {
+        return peer.ask(PeerView::configuredEndpoints)
+                .map(stated -> stated.stream().map(Endpoint::host).toList())
+                .map(stated -> new ListenerUrls(peer, options, stated, new LanName(vertx, peer.node())))
+                .compose(address -> vertx.deployVerticle(new Listener(peer, options, address, data)))
+                .map(deployment -> new PublicServer(vertx, deployment));
     }
 
     public Future<Void> close() {
@@ -66,45 +71,55 @@ public final class PublicServer {
     private static final class Listener extends VerticleBase {
         private final PeerAccess peer;
         private final PublicOptions options;
+        private final ListenerUrls address;
+        private final Path data;
         private final List<Runnable> releases = new ArrayList<>();
-        private volatile Optional<String> certified = Optional.empty();
-        private volatile int port;
+        private Optional<PublicTls> tls = Optional.empty();
+        private Optional<Warning> logged = Optional.empty();
 
-        Listener(PeerAccess peer, PublicOptions options) {
+        Listener(PeerAccess peer, PublicOptions options, ListenerUrls address, Path data) {
             this.peer = peer;
             this.options = options;
+            this.address = address;
+            this.data = data;
         }
 
         @Override
         public Future<?> start() {
-            Future<Optional<RenewedCertificate>> opened = options.certificate()
-                    .map(files -> RenewedCertificate.open(vertx, files, InstantSource.system())
-                            .map(Optional::of))
-                    .orElse(Future.succeededFuture(Optional.empty()));
-            return opened.compose(this::listen).onFailure(failed -> releases.forEach(Runnable::run));
+            return PublicTls.open(context, options, data)
+                    .compose(opened -> {
+                        tls = opened;
+                        return listen();
+                    })
+                    .compose(server -> {
+                        tls.ifPresent(secure -> secure.renewIn(server));
+                        vertx.setPeriodic(SWEEP_MILLIS, timer -> update(server.actualPort()));
+                        return update(server.actualPort());
+                    })
+                    .onFailure(failed -> stop());
         }
 
-        private Future<HttpServer> listen(Optional<RenewedCertificate> certificate) {
+        private Future<HttpServer> listen() {
             LongSupplier clock = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
             ConnectionLimiter connections = new ConnectionLimiter(
                     new ConnectionLimiter.Limits(CONNECTIONS_MAX, CONNECTIONS_PER_HOST_MAX, IDLE_MILLIS, SWEEP_MILLIS),
                     clock);
-            vertx.setPeriodic(SWEEP_MILLIS, timer -> connections.sweep());
-            FinalStreams streams = new FinalStreams(vertx, peer, context, connections::listens);
+            // A connection of HTTP/2 outlives its streams, so it counts as busy only while it has one.
+            FinalStreams streams = new FinalStreams(vertx, peer, context, connections::heard);
+            vertx.setPeriodic(SWEEP_MILLIS, timer -> {
+                streams.connections().forEach(connections::heard);
+                connections.sweep();
+            });
             PublicRoutes routes = new PublicRoutes(
                     vertx,
                     peer,
                     new ClientLimits(vertx, options.proxies(), clock),
-                    new WalletSessions(peer, this::url, clock),
+                    new WalletSessions(peer, address::all, clock),
                     streams);
             releases.add(streams::close);
             releases.add(routes::close);
             HttpServerOptions http = ApiHttp.options().setHost(options.host()).setPort(options.port());
-            certificate.ifPresent(renewed -> {
-                renewed.configure(http);
-                certified = renewed.name();
-                releases.add(renewed::close);
-            });
+            tls.ifPresent(secure -> secure.configure(http));
             return vertx.createHttpServer(http)
                     .connectionHandler(connection -> connections.opened(
                             connection, options.proxies().contains(RemoteAddress.of(connection.remoteAddress()))))
@@ -115,27 +130,33 @@ public final class PublicServer {
                             routes.router().handle(request);
                         }
                     })
-                    .listen()
-                    .onSuccess(server -> {
-                        port = server.actualPort();
-                        certificate.ifPresent(renewed -> renewed.renewIn(server));
-                    });
+                    .listen();
         }
 
-        WalletUrl url() {
-            return options.url().orElseGet(() -> {
-                String host = certified
-                        .or(() -> OwnAddress.forOthers(options.host()))
-                        .orElseGet(() -> new HostNames(options.host(), List.of()).reachable());
-                return WalletUrl.parse((options.certificate().isPresent() ? "https://" : "http://")
-                        + HostNames.bracketed(host) + ":" + port);
-            });
+        private Future<Void> update(int port) {
+            tls.ifPresent(secure -> secure.orderIfDue(port));
+            return address.update(port, tls.flatMap(PublicTls::hosts)).onSuccess(told -> report());
+        }
+
+        private void report() {
+            Optional<Warning> warning = tls.flatMap(secure -> secure.warning(Instant.now()))
+                    .or(() -> Optional.of(NO_URL).filter(any -> address.url().isEmpty()));
+            if (!warning.equals(logged)) {
+                logged = warning;
+                warning.ifPresent(problem -> LOG.warn("{}; {}", problem.words(), problem.remedy()));
+            }
+            peer.publicListener(new WalletsAnswer.Listener(
+                    address.url().map(WalletUrl::text),
+                    address.name().map(WalletUrl::text),
+                    tls.flatMap(PublicTls::hosts).map(CertifiedHosts::until),
+                    warning));
         }
 
         @Override
         public Future<?> stop() {
             releases.forEach(Runnable::run);
-            return Future.succeededFuture();
+            tls.ifPresent(PublicTls::close);
+            return address.close();
         }
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -55,7 +56,7 @@ final class WalletSessions {
             EnumSet.of(Fault.INVITATION_EXPIRED, Fault.INVITATION_USED_UP, Fault.INVITATION_WITHDRAWN);
 
     private final PeerAccess peer;
-    private final Supplier<WalletUrl> url;
+    private final Supplier<List<WalletUrl>> urls;
     private final LongSupplier clockMillis;
     private final long startMillis;
     private final Hash fingerprint;
@@ -97,9 +98,9 @@ final class WalletSessions {
         }
     }
 
-    WalletSessions(PeerAccess peer, Supplier<WalletUrl> url, LongSupplier clockMillis) {
+    WalletSessions(PeerAccess peer, Supplier<List<WalletUrl>> urls, LongSupplier clockMillis) {
         this.peer = peer;
-        this.url = url;
+        this.urls = urls;
         this.clockMillis = clockMillis;
         this.startMillis = clockMillis.getAsLong();
         this.fingerprint = Charter.of(peer.spec()).fingerprint();
@@ -176,14 +177,18 @@ final class WalletSessions {
 
     private void requireOwn(WalletUrl reached, SocketAddress local) {
         String socket = "://" + HostNames.bracketed(String.valueOf(local.hostAddress())) + ":" + local.port();
-        if (!reached.equals(url.get())
+        if (!urls.get().contains(reached)
                 && !reached.text().equals("http" + socket)
                 && !reached.text().equals("https" + socket)) {
             throw new RequestRejected(new Problem(
                     421,
                     "misdirected",
                     "Unknown URL",
-                    "this peer serves wallets at " + url.get() + "; its operator can change that with --public-url"));
+                    "this peer serves wallets at "
+                            + urls.get().stream()
+                                    .findFirst()
+                                    .map(WalletUrl::text)
+                                    .orElse("no URL") + "; its operator can change that with --public-url"));
         }
     }
 

@@ -1,0 +1,60 @@
+package org.kindling.peer.shell.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.kindling.peer.shell.acme.OrderFailed.Reason;
+import org.kindling.tracker.tls.CertifiedHosts;
+
+final class OrderScheduleTest {
+    private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+    private static final Duration LIFETIME = Duration.ofHours(160);
+
+    private final OrderSchedule schedule = new OrderSchedule();
+
+    @Test
+    void theFirstCertificateIsOrderedAtOnceAndTheNextAfterHalfOfItsLife() {
+        assertThat(schedule.next(Optional.empty())).isBefore(NOW);
+
+        schedule.succeeded(NOW, LIFETIME);
+
+        assertThat(schedule.next(issuedAt(NOW))).isEqualTo(NOW.plus(Duration.ofHours(80)));
+    }
+
+    @Test
+    void aClockThatIsAYearAheadOrdersAtMostFiveCertificatesAWeek() {
+        schedule.succeeded(NOW, LIFETIME);
+
+        assertThat(schedule.next(issuedAt(NOW.minus(Duration.ofDays(365)))))
+                .isAfter(NOW.plus(Duration.ofDays(7).dividedBy(5)));
+    }
+
+    @Test
+    void afterFailedValidationsThePauseDoublesUpToAnHour() {
+        List<Long> minutes = new ArrayList<>();
+        for (int failure = 0; failure < 8; failure++) {
+            schedule.failed(NOW, new OrderFailed(Reason.NOT_VALIDATED, "connection refused"));
+            minutes.add(Duration.between(NOW, schedule.next(Optional.empty())).toMinutes());
+        }
+
+        assertThat(minutes).containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L);
+    }
+
+    @Test
+    void theAuthorityCanDemandAPauseOfUpToAWeek() {
+        schedule.failed(NOW, new OrderFailed(Reason.REFUSED, "too many", NOW.plus(Duration.ofHours(34))));
+        assertThat(schedule.next(Optional.empty())).isEqualTo(NOW.plus(Duration.ofHours(34)));
+
+        schedule.failed(NOW, new OrderFailed(Reason.REFUSED, "too many", NOW.plus(Duration.ofDays(999))));
+        assertThat(schedule.next(Optional.empty())).isEqualTo(NOW.plus(Duration.ofDays(7)));
+    }
+
+    private static Optional<CertifiedHosts> issuedAt(Instant from) {
+        return Optional.of(new CertifiedHosts(List.of("club.example"), List.of(), from, from.plus(LIFETIME)));
+    }
+}

@@ -19,6 +19,8 @@ import org.kindling.protocol.identity.NodeId;
  * @param awaited true for a validator that does not count before its first sign of life; otherwise absent
  * @param noticeDue of an administrator that has had notice: from when on others can remove it
  * @param freeBytes what it may still write today without a fee; absent if there is no quota
+ * @param machine only in the list of members: true for a key that is {@linkplain People#isMachine no payee}; otherwise
+ *     absent
  */
 public record MemberAnswer(
         PublicKey key,
@@ -33,7 +35,8 @@ public record MemberAnswer(
         Optional<Boolean> awaited,
         Optional<Instant> noticeDue,
         Optional<Long> freeBytes,
-        Optional<Long> balance) {
+        Optional<Long> balance,
+        Optional<Boolean> machine) {
     /**
      * Whether the peer of a key runs, as far as the answering peer can tell.
      *
@@ -96,6 +99,15 @@ public record MemberAnswer(
 
     /** Without what this peer has observed of the member's machine. */
     public MemberAnswer withoutPresence() {
+        return with(Optional.empty(), machine);
+    }
+
+    /** Marked as the key of a computer or a spare key. */
+    public MemberAnswer asMachine() {
+        return with(presence, Optional.of(true));
+    }
+
+    private MemberAnswer with(Optional<Presence> otherPresence, Optional<Boolean> isMachine) {
         return new MemberAnswer(
                 key,
                 node,
@@ -104,11 +116,12 @@ public record MemberAnswer(
                 changes,
                 admitted,
                 withdrawn,
-                Optional.empty(),
+                otherPresence,
                 provenance,
                 awaited,
                 noticeDue,
                 freeBytes,
-                balance);
+                balance,
+                isMachine);
     }
 }

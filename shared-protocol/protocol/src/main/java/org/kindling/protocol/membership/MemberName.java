@@ -1,7 +1,11 @@
 package org.kindling.protocol.membership;
 
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
@@ -26,6 +30,15 @@ public final class MemberName {
     private static final Pattern LATER_FORMATS = Pattern.compile("[\\u0890\\u0891\\x{13439}-\\x{1343F}]");
 
     private static final Pattern OPTIONAL = Pattern.compile("[\\u200C\\u200D\\uFE0F]");
+
+    /** Only the accents of Latin, Greek and Cyrillic letters: the marks of other scripts make other letters. */
+    private static final Pattern ACCENTS = Pattern.compile("[\\u0300-\\u036F]");
+
+    private static final Pattern SPACES = Pattern.compile("\\p{Zs}+");
+
+    /** Letters that Unicode does not take apart, as they are typed without them. */
+    private static final Map<String, String> SPELLED =
+            Map.of("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ı", "i", "ς", "σ");
 
     private MemberName() {}
 
@@ -54,6 +67,26 @@ public final class MemberName {
     /** Whether two shown names differ only in case, Unicode form and joiners. */
     public static boolean isSame(String one, String other) {
         return essence(one).equalsIgnoreCase(essence(other));
+    }
+
+    /** Whether two shown names, not empty, differ at most in case and accents, so that members would mix them up. */
+    public static boolean isSimilar(String one, String other) {
+        return !plain(one).isEmpty() && plain(one).equals(plain(other));
+    }
+
+    /** Whether a shown name contains each word of a text, whatever the case and the accents. */
+    public static boolean matches(String name, String text) {
+        return SPACES.splitAsStream(plain(text)).allMatch(plain(name)::contains);
+    }
+
+    private static String plain(String name) {
+        String lower = Normalizer.normalize(essence(name), Normalizer.Form.NFD).toLowerCase(Locale.ROOT);
+        return SPACES.matcher(ACCENTS.matcher(lower).replaceAll(""))
+                .replaceAll(" ")
+                .codePoints()
+                .mapToObj(Character::toString)
+                .map(letter -> SPELLED.getOrDefault(letter, letter))
+                .collect(Collectors.joining());
     }
 
     private static String essence(String name) {

@@ -196,5 +196,6 @@ export async function invite(client, admin, {name, role, uses, validMillis}) {
   const last = header.version >= 2 ? Date.now() + validMillis : header.height + Math.ceil(validMillis / interval);
   const seed = random(32);
   const content = {network, invitation: new Key(seed).publicKey, role, uses, last, name: storedName(name)};
-  return {...linkOf(client), network, invitation: {...content, seed, approvals: [admin.approve(grantDigest(content))]}};
+  const approvals = [await admin.approveAsync(grantDigest(content))];
+  return {...linkOf(client), network, invitation: {...content, seed, approvals}};
 }

@@ -840,6 +840,7 @@ components:
         awaited: {type: boolean, description: "present for a validator that does not count before its first sign of life"}
         noticeDue: {type: string, format: date-time, description: "of an administrator that has had notice: from when on others can remove it"}
         balance: {type: integer, minimum: 0}
+        machine: {type: boolean, description: "only in the list; present for the key of a computer or a spare key, which wallets do not offer as a payee"}
         namedIn: {type: string, pattern: "^[0-9a-f]{64}$", description: "the transaction that gave it its name"}
         freeBytes: {type: integer, minimum: 0, description: "what it may still write today without a fee; absent if there is no quota"}
       additionalProperties: false

@@ -85,7 +85,8 @@ public final class MemberAnswers {
                 ifTrue(known.isAwaited()),
                 Times.ifSet(known.noticeDueMillis()),
                 view.freeBytes(key).stream().boxed().findFirst(),
-                Optional.of(view.account(Address.of(key)).balance().units()));
+                Optional.of(view.account(Address.of(key)).balance().units()),
+                /* machine= */ Optional.empty());
     }
 
     private static Optional<Boolean> ifTrue(boolean value) {

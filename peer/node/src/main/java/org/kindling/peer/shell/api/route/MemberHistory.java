@@ -10,6 +10,7 @@ import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MemberAnswer.Origin;
 import org.kindling.api.member.MemberAnswer.Provenance;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.member.People;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.core.chain.state.Members;
@@ -115,8 +116,14 @@ final class MemberHistory {
     }
 
     List<MemberAnswer> members(PeerView view) {
-        return origins.entrySet().stream()
-                .map(origin -> MemberAnswers.member(view, origin.getKey(), named(origin.getKey(), origin.getValue())))
+        People people = new People(
+                view.spec().name(),
+                origins.entrySet().stream()
+                        .map(origin ->
+                                MemberAnswers.member(view, origin.getKey(), named(origin.getKey(), origin.getValue())))
+                        .toList());
+        return people.members().stream()
+                .map(member -> people.isMachine(member) ? member.asMachine() : member)
                 .toList();
     }
 

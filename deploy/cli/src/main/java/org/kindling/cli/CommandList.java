@@ -14,7 +14,7 @@ final class CommandList implements IHelpSectionRenderer {
 
     private static final List<Task> TASKS = List.of(
             new Task("Try it out", List.of("demo", "up", "show")),
-            new Task("Start or join a private network", List.of("init", "join")),
+            new Task("Start or join a private network", List.of("init", "join", "move")),
             new Task("Run a network", List.of("network", "peer", "tracker", "host", "stop", "backup")),
             new Task("Invite and manage members", List.of("capsule", "invite", "member")),
             new Task("Pay and look up", List.of("wallet", "tx", "block")),

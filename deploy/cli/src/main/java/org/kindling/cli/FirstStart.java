@@ -3,14 +3,29 @@ package org.kindling.cli;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.network.NetworkCreateCommand;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.HttpsOption;
+
+import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.peer.PeerCommand;
+import org.kindling.cli.settings.Settings;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.localnet.process.Await;
+import org.kindling.localnet.process.RunningPeer;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.protocol.Fault;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +34,8 @@ import picocli.CommandLine.Spec;
 
 /** What {@code init} and {@code join} share: they run {@code kindling peer}, which stores its options. */
 final class FirstStart {
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
@@ -31,6 +48,15 @@ final class FirstStart {
             description = "Address for connections of other peers (default: a free port at all addresses, unless an"
                     + " invitation names only this machine).")
     private @Nullable String listen;
+
+    @Option(
+            names = "--advertise",
+            split = Settings.LIST,
+            splitSynopsisLabel = ",",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Address to announce to other peers, if it differs from --listen; several are separated by commas.")
+    private List<String> advertised = List.of();
 
     @Option(
             names = "--map-port",
@@ -53,6 +79,17 @@ final class FirstStart {
     @Mixin
     private HttpsOption https;
 
+    @Option(
+            names = "--public-url",
+            paramLabel = "URL",
+            description = "URL under which phones reach that address (default: from the address).")
+    private @Nullable String publicUrl;
+
+    @Option(
+            names = "--then-stop",
+            description = "End once the peer is a member and its options are stored, so that a service can run it.")
+    private boolean isOnlySetUp;
+
     @Option(names = "--lan", description = "Find peers in the local network, and be found there.")
     private boolean isLan;
 
@@ -71,13 +108,21 @@ final class FirstStart {
         return listen != null;
     }
 
+    boolean isOnlySetUp() {
+        return isOnlySetUp;
+    }
+
     /** What other commands need to find this peer. */
     String dataOption() {
         return directory.isDefault() ? "" : " --data " + ShellWord.of(directory());
     }
 
-    /** Runs the peer until it is stopped, and returns its exit code. */
-    int runPeer(List<String> arguments, List<String> nextSteps) {
+    /**
+     * Runs the peer until it is stopped, and returns its exit code.
+     *
+     * @param steps runs once the peer does, and returns what its user may do next
+     */
+    int runPeer(List<String> arguments, Function<RunningPeer, List<String>> steps) {
         List<String> line = new ArrayList<>(List.of("peer", "--remember"));
         line.addAll(arguments);
         if (!directory.isDefault()) {
@@ -86,6 +131,7 @@ final class FirstStart {
         if (listen != null) {
             line.add("--listen=" + listen);
         }
+        advertised.forEach(address -> line.add("--advertise=" + address));
         if (isMapping != null) {
             line.add(isMapping ? "--map-port" : "--no-map-port");
         }
@@ -96,6 +142,10 @@ final class FirstStart {
             line.add("--public-listen=" + publicListen);
         }
         line.addAll(https.arguments());
+
+        if (publicUrl != null) {
+            line.add("--public-url=" + publicUrl);
+        }
         if (isLan) {
             line.add("--lan");
         }
@@ -103,17 +153,49 @@ final class FirstStart {
             line.add("--json");
         }
         CommandLine root = commandLine(line);
-        Objects.requireNonNull(root.getSubcommands().get("peer"))
-                .<PeerCommand>getCommand()
-                .thenSay(nextSteps);
+        PeerCommand peer = subcommand(root, "peer").getCommand();
+        peer.then(isOnlySetUp ? running -> onceMember(running, steps.apply(running)) : steps);
+        if (isOnlySetUp) {
+            peer.onlySetUp();
+        }
         return root.execute(line.toArray(String[]::new));
     }
 
-    /** Runs another command without its output, and returns its exit code. */
-    int runQuietly(List<String> line) {
-        return commandLine(line)
-                .setOut(new PrintWriter(Writer.nullWriter(), true))
-                .execute(line.toArray(String[]::new));
+    /** Rationale: later starts have no invitation. */
+    private List<String> onceMember(RunningPeer peer, List<String> nextSteps) {
+        WaitOption.untilNothingMissing("this peer to become a member", JOIN_TIMEOUT, () -> {
+            if (ShutdownSignal.isRequestedWithin(0)) {
+                throw new CommandFailed(ExitCode.FAILED, "stopped before this peer was a member; repeat the command");
+            }
+            return Await.result(peer.node().ask(FirstStart::whyNoMember), "the peer does not report its membership");
+        });
+        List<String> lines = new ArrayList<>(nextSteps);
+        lines.add("The peer is set up, and stops now. Let a service run: kindling peer" + dataOption());
+        return lines;
+    }
+
+    private static Optional<String> whyNoMember(PeerView view) {
+        if (!view.spec().membership().isOn() || view.membership().role().isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(view.membership().refusal().map(Fault::text).orElse("no validator has admitted it yet"));
+    }
+
+    /** Runs {@code network create} without its output, and returns its exit code. */
+    int createNetwork(List<String> line, Founding founding) {
+        CommandLine root = commandLine(line).setOut(new PrintWriter(Writer.nullWriter(), true));
+        subcommand(subcommand(root, "network"), "create")
+                .<NetworkCreateCommand>getCommand()
+                .foundedBy(founding);
+        return root.execute(line.toArray(String[]::new));
+    }
+
+    Printer printer() {
+        return new Printer(command);
+    }
+
+    private static CommandLine subcommand(CommandLine parent, String name) {
+        return Objects.requireNonNull(parent.getSubcommands().get(name));
     }
 
     private CommandLine commandLine(List<String> line) {

@@ -14,7 +14,10 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.SpecFile;
+import org.kindling.localnet.process.Await;
+import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Start a private network, and run its first peer until Ctrl-C or 'kindling stop'.",
-            "The network has the latest rules, makes a payment final within about a second, rests while there are no transactions, lets each member write 1 MiB a day for free, and pays no rewards. 'kindling"
+            "Members pay the treasury by the name of the network. The network has the latest rules, makes a payment final within about a second, rests while there are no transactions, lets each member write 1 MiB a day for free, and pays no rewards. 'kindling"
                     + " network create' has all other choices."
         },
         mixinStandardHelpOptions = true,
@@ -34,11 +37,15 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  kindling init club",
             "  kindling init club --unit EUR --public-listen 0.0.0.0:8080     for members with phones",
+            "  kindling init club --unit EUR --server --public-listen 0.0.0.0:8080     on a server",
             "  kindling init club --tracker http://club.example:7070      for members at home; see 'kindling host'",
             "",
             "Later starts need only: kindling peer"
         })
 final class InitCommand implements Callable<Integer> {
+    private static final String FOUNDER_FILE = "founder.wallet";
+    private static final String SERVER_ADDRESS = "0.0.0.0:7000";
+
     @Parameters(paramLabel = "NAME", description = "Name of the network: 1 to 32 letters, digits or hyphens.")
     private String name;
 
@@ -50,6 +57,13 @@ final class InitCommand implements Callable<Integer> {
             paramLabel = "URL",
             description = "Tracker through which the members find each other; repeated for several.")
     private List<String> trackers = List.of();
+
+    @Option(
+            names = "--server",
+            description =
+                    "For a machine that is always on: show the keys of the administrators once, as words for the wallet of a phone, and store none of them. The default of --listen is then "
+                            + SERVER_ADDRESS + ".")
+    private boolean isOnServer;
 
     @Mixin
     private FirstStart start;
@@ -63,7 +77,11 @@ final class InitCommand implements Callable<Integer> {
         List<String> trackerOptions =
                 trackers.stream().map(url -> "--tracker=" + url).toList();
         requireNoOtherNetwork(keys);
-        if (!Files.exists(keys.resolve(NetworkFiles.SPEC_FILE))) {
+        boolean isNew = !Files.exists(keys.resolve(NetworkFiles.SPEC_FILE));
+        if (isOnServer) {
+            requireFitForServer(keys, isNew);
+        }
+        if (isNew) {
             List<String> create = new ArrayList<>(List.of(
                     "network",
                     "create",
@@ -77,18 +95,30 @@ final class InitCommand implements Callable<Integer> {
             create.addAll(trackerOptions);
             create.addAll(unit.arguments(/* defaultDecimals= */ 2));
             create.addAll(List.of("--", name));
-            int exitCode = start.runQuietly(create);
+            Founding founding = new Founding(isOnServer);
+            int exitCode = start.createNetwork(create, founding);
             if (exitCode != ExitCode.OK.code()) {
                 return exitCode;
             }
+            founding.showWords(start.printer());
+        } else if (isOnServer) {
+            start.printer()
+                    .message(
+                            "the words of the administrators were shown at the first start; without them, found the club again with another --out and --data");
         }
         List<String> peer =
                 new ArrayList<>(List.of("--network=" + keys, "--validator=" + StakeNetwork.keyFile(keys, 1)));
         peer.addAll(trackerOptions);
         if (!start.hasAddress() && !DirectoryProbe.hasRun(start.directory())) {
-            peer.add("--listen=auto");
+            peer.add("--listen=" + (isOnServer ? SERVER_ADDRESS : "auto"));
         }
-        return start.runPeer(peer, nextSteps(keys));
+        return start.runPeer(peer, running -> {
+            Founding.nameTreasury(keys, running.node(), start.printer());
+            List<String> lines = new ArrayList<>(List.of(""));
+            lines.addAll(dependence(running));
+            lines.addAll(isOnServer ? stepsOnServer(running) : stepsWithKeys(keys));
+            return lines;
+        });
     }
 
     /** The same command again starts the same network. */
@@ -114,18 +144,50 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private List<String> nextSteps(Path keys) {
-        String founder = ShellWord.of(keys.resolve("founder.wallet"));
+    private void requireFitForServer(Path keys, boolean isNew) {
+        if (Files.exists(keys.resolve(FOUNDER_FILE))) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + keys + "' has the keys of administrators, which do not belong on a server; move an existing"
+                            + " club with 'kindling move', or choose another directory with --out DIR");
+        }
+        if (isNew && !start.servesWallets()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "with --server the treasurer works in the wallet; add --https NAME --accept-terms, or in a local"
+                            + " network --public-listen 0.0.0.0:8080");
+        }
+    }
+
+    /** Empty once other machines validate, as after a move. */
+    private List<String> dependence(RunningPeer peer) {
+        boolean isAlone = Await.result(
+                peer.node().ask(view -> view.ownValidator().share() >= 1), "the peer does not report its validator");
+        return isAlone
+                ? List.of("The club '" + name + "' depends on this computer: while its peer is off, payments wait"
+                        + (start.servesWallets() ? ", and phones cannot reach the club." : "."))
+                : List.of();
+    }
+
+    private List<String> stepsOnServer(RunningPeer peer) {
         return List.of(
-                "",
-                "The network '" + name + "' runs while this command does. Next, in another terminal:",
+                "No key of an administrator is on this machine. The treasurer opens "
+                        + peer.walletUrl().map(WalletUrl::text).orElse("the page of the club")
+                        + " on a phone,",
+                "restores the treasury there from its 24 words, and then invites and pays members.",
+                "  a code for that phone    kindling wallet link --qr" + start.dataOption());
+    }
+
+    private List<String> stepsWithKeys(Path keys) {
+        String founder = ShellWord.of(keys.resolve(FOUNDER_FILE));
+        return List.of(
+                "Next, in another terminal:",
                 "  invite a member    kindling invite create --admin-key " + founder + " --name NAME"
                         + (start.servesWallets() ? " --phone --qr" : "") + start.dataOption(),
                 "  pay a member       kindling wallet send " + founder + " --to NAME=25 --wait final"
                         + start.dataOption(),
-                "  share the work     kindling member promote NAME --role validator --admin-key " + founder
-                        + start.dataOption(),
-                "With four validators, payments become final while any one of them is switched off.",
+                "  stay always on     kindling move SERVER --admin-key " + founder + start.dataOption(),
+                "After a move to a small server, this computer may be switched off.",
                 "Keep a copy of " + ShellWord.of(keys)
                         + " in a safe place: its keys own all units and administer the network.");
     }

@@ -54,13 +54,15 @@ final class JoinCommand implements Callable<Integer> {
         String own = ShellWord.of(start.directory());
         return start.runPeer(
                 List.of("--join=" + invitation),
-                List.of(
-                        "",
-                        "This peer keeps a copy of the ledger while this command runs. Next, in another terminal:",
-                        "  check that you are a member    kindling status" + start.dataOption(),
-                        "  see the members' addresses     kindling member list" + start.dataOption(),
-                        "  pay a member                   kindling wallet send " + own + " --to ADDRESS=25 --wait final"
-                                + start.dataOption()));
+                peer -> start.isOnlySetUp()
+                        ? List.of("")
+                        : List.of(
+                                "",
+                                "This peer keeps a copy of the ledger while this command runs. Next, in another terminal:",
+                                "  check that you are a member    kindling status" + start.dataOption(),
+                                "  see the members                kindling member list" + start.dataOption(),
+                                "  pay a member                   kindling wallet send " + own
+                                        + " --to NAME=25 --wait final" + start.dataOption()));
     }
 
     private static void copyKey(Path from, Path to) {

@@ -16,6 +16,7 @@ import org.kindling.cli.localnet.ShowCommand;
 import org.kindling.cli.localnet.UpCommand;
 import org.kindling.cli.member.InviteCommand;
 import org.kindling.cli.member.MemberCommand;
+import org.kindling.cli.member.MoveCommand;
 import org.kindling.cli.network.NetworkCommand;
 import org.kindling.cli.peer.BackupCommand;
 import org.kindling.cli.peer.BlockCommand;
@@ -39,6 +40,7 @@ enum TopCommand {
     UP,
     INIT,
     JOIN,
+    MOVE,
     TRACKER,
     PEER,
     HOST,
@@ -96,6 +98,7 @@ enum TopCommand {
             case UP -> UpCommand.class;
             case INIT -> InitCommand.class;
             case JOIN -> JoinCommand.class;
+            case MOVE -> MoveCommand.class;
             case TRACKER -> TrackerCommand.class;
             case PEER -> PeerCommand.class;
             case HOST -> HostCommand.class;
@@ -134,7 +137,7 @@ enum TopCommand {
     /** Whether it only sends requests to the API of a peer. */
     boolean isClient() {
         return switch (this) {
-            case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER -> true;
+            case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER, MOVE -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
             case INIT, JOIN -> false;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,45 @@ final class InitIT {
             assertThat(said.err()).contains("belongs to the network 'club'", "--data DIR");
             assertThat(directory.resolve("choir")).doesNotExist();
         }
+    }
+
+    @Test
+    void theTreasuryIsPaidByTheNameOfTheClubAndAsFounder() throws Exception {
+        try (Kindling founder = init("club")) {
+            founder.ready();
+            Patience.until(
+                    "the treasury and the peer have their names",
+                    () -> Kindling.api(directory.resolve("me"))
+                            .read("/v1/members")
+                            .path("members")
+                            .findValuesAsText("name")
+                            .containsAll(List.of("club", "founder")));
+            String spare = Kindling.run(directory, "wallet", "address", "club/admin-2.wallet")
+                    .out()
+                    .strip();
+            ask("wallet send club/founder.wallet --nonce 0 --to " + spare + "=25 --wait final");
+            long before =
+                    ask("wallet balance club/founder.wallet").path("balance").asLong();
+
+            ask("wallet send club/admin-2.wallet --to founder=10 --to Club=5 --wait final");
+
+            assertThat(ask("wallet balance club").path("balance").asLong()).isEqualTo(before + 1_500);
+            assertThat(Kindling.run(
+                                    directory,
+                                    "member",
+                                    "revoke",
+                                    "founder",
+                                    "--admin-key",
+                                    "club/founder.wallet",
+                                    "--data",
+                                    "me")
+                            .err())
+                    .contains("the peer of founder");
+        }
+    }
+
+    private JsonNode ask(String line) throws Exception {
+        return Kindling.ask(directory, (line + " --data me --json").split(" ", -1));
     }
 
     private Kindling init(String name) throws IOException {

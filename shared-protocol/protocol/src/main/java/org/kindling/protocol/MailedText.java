@@ -20,7 +20,8 @@ public final class MailedText {
     /** What programs insert: blanks, invisible hints, marks of quoted lines, soft breaks (RFC 2045) and escapes. */
     private static final Pattern GAP = Pattern.compile("(?U)[\\s\\p{Cf}>|=\\\\]+");
 
-    private static final int VALUE_CHARACTERS_MAX = 4_096;
+    /** The longest value that is found, without its scheme. */
+    public static final int VALUE_CHARACTERS_MAX = 4_096;
 
     private final StringBuilder joined = new StringBuilder();
     private final NavigableSet<Integer> gaps = new TreeSet<>();

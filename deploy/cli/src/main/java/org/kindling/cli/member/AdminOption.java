@@ -1,6 +1,7 @@
 package org.kindling.cli.member;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.link.CapsuleAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -20,9 +23,19 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.SpecFile;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.membership.Grant;
+import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Mixin;
@@ -92,6 +105,57 @@ final class AdminOption {
                 .sorted(Comparator.comparing(Recovery.Approval::operator))
                 .limit(MembershipRules.NEEDED_MAX)
                 .toList();
+    }
+
+    /**
+     * What an invitation grants.
+     *
+     * @param name as it was typed; may be empty
+     */
+    record Terms(MemberRole role, int uses, Duration lifetime, String name) {}
+
+    /** The capsule of the peer with an invitation of the administrators here; it may be too long for a text. */
+    Capsule invitation(NetworkSpec spec, KeyPair key, Terms terms, PeerOption peer) {
+        CapsuleAnswer answer = peer.read(PeerRoutes.CAPSULE);
+        Grant.Content content = content(spec, key.publicKey(), terms, peer.read(PeerRoutes.STATUS));
+        return capsule(answer)
+                .with(new Invitation(
+                        spec.membership().secret(),
+                        key.seed(),
+                        new Grant(content, approvals(List.of(), peer, content::sign)),
+                        answer.renewedSecret().map(CapsuleAnswer.Secret::secret)));
+    }
+
+    private static Grant.Content content(NetworkSpec spec, PublicKey invitation, Terms terms, StatusAnswer status) {
+        boolean isByTime = status.rules()
+                .filter(rules -> rules.version() >= RuleSet.SECOND_VERSION)
+                .isPresent();
+        long millis = terms.lifetime().toMillis();
+        Height last = Height.of(
+                isByTime
+                        ? Math.min(Amount.MAX_UNITS, System.currentTimeMillis() + millis)
+                        : status.head().height() + 1 + millis / spec.blockIntervalMillis());
+        try {
+            return new Grant.Content(
+                    spec.id(), invitation, terms.role(), terms.uses(), last, MemberName.stored(terms.name()));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "--name: " + e.getMessage(), e);
+        }
+    }
+
+    static NetworkSpec spec(PeerOption peer) {
+        Path directory = peer.requireDirectory("an invitation contains rules from the data directory of the peer");
+        return SpecFile.read(directory)
+                .orElseThrow(
+                        () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));
+    }
+
+    static Capsule capsule(CapsuleAnswer answer) {
+        try {
+            return Capsule.parse(answer.capsule());
+        } catch (MalformedException e) {
+            throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid capsule: " + e.getMessage(), e);
+        }
     }
 
     /** How many administrators must still approve. */

@@ -90,7 +90,7 @@ final class InvitationOutput {
         if (save != null) {
             NewFile.write(save, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
         }
-        peer.directory().map(InvitationRecords::in).ifPresent(records -> record(invitation, records, printer));
+        record(invitation, peer, printer);
         if (printer.isJson()) {
             Optional<Answer<ForecastAnswer>> forecast =
                     prediction.map(known -> known.answer().without(List.of("objection", "canBeForced")));
@@ -125,6 +125,11 @@ final class InvitationOutput {
                         : "not valid yet: " + Count.of(missing, "more administrator")
                                 + " must approve it with: kindling invite approve " + named
                                 + " --admin-key FILE --data DIR" + (isForWallet ? " --phone" : ""));
+    }
+
+    /** For {@code invite list}. */
+    static void record(KnownInvitation invitation, PeerOption peer, Printer printer) {
+        peer.directory().map(InvitationRecords::in).ifPresent(records -> record(invitation, records, printer));
     }
 
     private static void record(KnownInvitation invitation, InvitationRecords records, Printer printer) {

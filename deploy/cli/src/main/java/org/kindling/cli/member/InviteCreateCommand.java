@@ -1,13 +1,9 @@
 package org.kindling.cli.member;
 
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.kindling.api.PeerRoutes;
-import org.kindling.api.link.CapsuleAnswer;
-import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.CapsuleAdvice;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.PeerOption;
@@ -18,17 +14,10 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Sending;
-import org.kindling.files.SpecFile;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.membership.Grant;
-import org.kindling.protocol.membership.Invitation;
-import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -73,8 +62,8 @@ final class InviteCreateCommand implements Runnable {
             paramLabel = "ROLE",
             converter = RoleConverter.class,
             completionCandidates = RoleConverter.Names.class,
-            description = "What the new members may do: member, validator (also makes blocks) or admin (also invites"
-                    + " others) (default: ${DEFAULT-VALUE}).")
+            description = "What the new members may do: member, validator (also makes blocks), admin (also invites"
+                    + " others) or validator-admin (default: ${DEFAULT-VALUE}).")
     private MemberRole role;
 
     @Option(
@@ -102,7 +91,7 @@ final class InviteCreateCommand implements Runnable {
             description = "Name of the new member; all members can read it.")
     private String name;
 
-    @Option(names = "--force", description = "Create it although it names no tracker and no peer.")
+    @Option(names = "--force", description = "Create it although it names no tracker and no peer, or repeats a name.")
     private boolean isForced;
 
     static final class Uses implements ITypeConverter<Integer> {
@@ -119,12 +108,8 @@ final class InviteCreateCommand implements Runnable {
             Sending.requireSecondRules(peer.read(PeerRoutes.NETWORK), "a key with both roles");
         }
         Duration lifetime = Durations.positive("--expires", expires);
-        Path directory = peer.requireDirectory("an invitation contains rules from the data directory of the peer");
-        NetworkSpec spec = SpecFile.read(directory)
-                .orElseThrow(
-                        () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));
-        CapsuleAnswer answer = peer.read(PeerRoutes.CAPSULE);
-        Capsule plain = capsule(answer.capsule());
+        NetworkSpec spec = AdminOption.spec(peer);
+        Capsule plain = AdminOption.capsule(peer.read(PeerRoutes.CAPSULE));
         Optional<String> warning = output.isForWallet() ? Optional.empty() : CapsuleAdvice.warning(plain, peer);
         if (CapsuleAdvice.leadsNowhere(plain) && !isForced && !output.isForWallet()) {
             throw new CommandFailed(
@@ -135,37 +120,9 @@ final class InviteCreateCommand implements Runnable {
         }
         warning.ifPresent(printer::message);
         KeyPair invitation = KeyPair.generate(new SecureRandom());
-        Grant.Content content = content(spec, invitation, lifetime);
-        Grant grant = new Grant(content, admin.approvals(List.of(), peer, content::sign));
-        Capsule capsule = plain.with(new Invitation(
-                spec.membership().secret(),
-                invitation.seed(),
-                grant,
-                answer.renewedSecret().map(CapsuleAnswer.Secret::secret)));
+        Capsule capsule = admin.invitation(spec, invitation, new AdminOption.Terms(role, uses, lifetime, name), peer);
+        new MemberNames(Roster.of(peer, printer), /* areInvitationsMeant= */ true)
+                .confirmUnused(name, invitation.publicKey(), uses, isForced, printer);
         output.print(capsule.cutToFit(), peer, printer);
-    }
-
-    private Grant.Content content(NetworkSpec spec, KeyPair invitation, Duration lifetime) {
-        StatusAnswer status = peer.read(PeerRoutes.STATUS);
-        boolean isByTime = status.rules()
-                .filter(rules -> rules.version() >= RuleSet.SECOND_VERSION)
-                .isPresent();
-        Height last = Height.of(
-                isByTime
-                        ? Math.min(Amount.MAX_UNITS, System.currentTimeMillis() + lifetime.toMillis())
-                        : status.head().height() + 1 + lifetime.toMillis() / spec.blockIntervalMillis());
-        try {
-            return new Grant.Content(spec.id(), invitation.publicKey(), role, uses, last, MemberName.stored(name));
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailed(ExitCode.USAGE, "--name: " + e.getMessage(), e);
-        }
-    }
-
-    private static Capsule capsule(String text) {
-        try {
-            return Capsule.parse(text);
-        } catch (MalformedException e) {
-            throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid capsule: " + e.getMessage(), e);
-        }
     }
 }

@@ -124,6 +124,9 @@ final class MemberDecision {
                                     + " as 'kindling member list' shows it")
                     .because("unknown-member");
         }
+        if (role.isPresent() && roster.role(key).isEmpty()) {
+            names.confirmUnused(roster.name(key), key, 1, isForced || isDryRun, printer);
+        }
         finish(roster, admin.exclusively(() -> {
             Prediction prediction = Prediction.afterContact(peer, token, key, role);
             boolean isMistyped = role.isPresent()

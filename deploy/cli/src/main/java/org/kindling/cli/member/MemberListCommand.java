@@ -2,17 +2,24 @@ package org.kindling.cli.member;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.json.Answer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MemberAnswer.Presence;
+import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.member.People;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,12 +30,19 @@ import picocli.CommandLine.Option;
         name = "list",
         description = {
             "List the members: their roles, where they come from, and when this peer last saw them.",
-            "The short keys name members in other commands; --json has the whole keys."
+            "Machines and spare keys are listed apart. The short keys name members in other commands; --json has the whole keys."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  kindling member list --data me", "  kindling member list --data me --all --json"})
+        footer = {
+            "  kindling member list --data me",
+            "  kindling member list --data me --search zoe",
+            "  kindling member list --data me --all --json"
+        })
 final class MemberListCommand implements Runnable {
+    private static final List<String> HEADS =
+            List.of("key", "role", "name", "origin", "last seen", "peer", "balance", "address");
+
     @Mixin
     private Printer printer;
 
@@ -38,6 +52,13 @@ final class MemberListCommand implements Runnable {
     @Option(names = "--all", description = "Also list former members and withdrawn invitations.")
     private boolean areAllListed;
 
+    @Option(
+            names = "--search",
+            paramLabel = "TEXT",
+            description =
+                    "List only the present and former members whose name contains these words, whatever the case and the accents.")
+    private @Nullable String search;
+
     @Override
     public void run() {
         Roster roster = Roster.of(peer, printer);
@@ -45,32 +66,59 @@ final class MemberListCommand implements Runnable {
             printer.message("warning: this peer is too old to tell when it saw the members, where their validators run"
                     + " and which decisions wait; update it, or ask another peer");
         }
+        MembersAnswer all = roster.answer().value();
+        List<MemberAnswer> found = all.members().stream()
+                .filter(member -> search == null || MemberName.matches(People.name(member), search))
+                .toList();
         if (printer.isJson()) {
-            printer.json(roster.answer());
+            printer.json(
+                    search == null
+                            ? roster.answer()
+                            : Answer.of(new MembersAnswer(all.rules(), found, all.invitations(), all.waiting())));
             return;
         }
-        List<List<String>> rows = new ArrayList<>();
-        for (MemberAnswer member : roster.answer().value().members()) {
-            PublicKey key = member.key();
-            if (areAllListed || roster.role(key).isPresent() || isLeaving(member)) {
-                rows.add(List.of(
-                        roster.shortKey(key),
-                        role(member),
-                        roster.invitation(key).map(KnownInvitation::name).orElse(roster.name(key)),
-                        origin(member),
-                        seen(member),
-                        machine(roster, member),
-                        member.balance().map(roster.unit()::text).orElse("-"),
-                        roster.address(key)));
-            }
+        People people = roster.people();
+        Map<Boolean, List<List<String>>> rows = found.stream()
+                .filter(member -> areAllListed || search != null || member.role() != RoleName.NONE || isLeaving(member))
+                .collect(Collectors.partitioningBy(
+                        member -> people.isMachine(member) || isLeaving(member),
+                        Collectors.mapping(member -> row(roster, member), Collectors.toList())));
+        printer.table(HEADS, rows.getOrDefault(false, List.of()));
+        List<List<String>> machines = rows.getOrDefault(true, List.of());
+        if (!machines.isEmpty()) {
+            printer.line("");
+            printer.line("Machines and spare keys, which wallets do not offer for payments:");
+            printer.table(HEADS, machines);
         }
-        printer.table(List.of("key", "role", "name", "origin", "last seen", "peer", "balance", "address"), rows);
+        found.stream()
+                .filter(member ->
+                        people.isTreasury(member) && People.name(member).isEmpty())
+                .findFirst()
+                .ifPresent(treasury -> printer.message(
+                        "the treasury has no name, so wallets do not offer it; under version 2 of the rules: kindling member rename "
+                                + roster.shortKey(treasury.key()) + " " + people.network() + " --admin-key FILE"
+                                + peer.directory()
+                                        .map(data -> " --data " + ShellWord.of(data))
+                                        .orElse("")));
         for (Roster.Waiting decision : roster.waiting()) {
             printer.message("waits for a block: " + roster.label(decision.member())
                     + decision.role()
                             .map(role -> " becomes " + Effects.noun(role))
                             .orElse(" is removed"));
         }
+    }
+
+    private static List<String> row(Roster roster, MemberAnswer member) {
+        PublicKey key = member.key();
+        return List.of(
+                roster.shortKey(key),
+                role(member),
+                roster.invitation(key).map(KnownInvitation::name).orElse(roster.name(key)),
+                origin(member),
+                seen(member),
+                machine(roster, member),
+                member.balance().map(roster.unit()::text).orElse("-"),
+                roster.address(key));
     }
 
     private static boolean isLeaving(MemberAnswer member) {

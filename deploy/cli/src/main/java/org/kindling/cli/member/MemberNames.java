@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.WalletLinks;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Redaction;
 import org.kindling.client.wallet.WalletException;
 import org.kindling.client.wallet.WalletFile;
@@ -85,17 +88,48 @@ final class MemberNames {
         return only(quoted(text), List.copyOf(found));
     }
 
-    /** Former members and ended invitations count only if nothing else has the name, which is often given again. */
-    private List<PublicKey> named(String name) {
-        if (name.isEmpty()) {
-            return List.of();
+    /**
+     * Warns if a member or an open invitation has a name that is about to be given, and on a terminal asks.
+     *
+     * @param holder the key that gets it
+     * @param uses how many members get it
+     */
+    void confirmUnused(String name, PublicKey holder, int uses, boolean isForced, Printer printer) {
+        Stream<PublicKey> invited = roster.invitations().stream()
+                .filter(invitation ->
+                        roster.state(invitation).isPending() && MemberName.isSimilar(invitation.name(), name))
+                .map(KnownInvitation::key);
+        Optional<String> clash = Stream.concat(roster.namesakes(name).stream(), invited)
+                .filter(key -> !key.equals(holder))
+                .findFirst()
+                .map(key -> roster.label(key) + " has this name already")
+                .or(() -> Optional.of("up to " + uses + " members get the name " + name)
+                        .filter(words -> uses > 1 && !name.isEmpty()));
+        if (clash.isEmpty()) {
+            return;
         }
+        printer.message("warning: " + clash.get() + ", and members of the same name cannot be paid by name. Add a"
+                + " surname, or change a name with 'kindling member rename'. A member who has lost a wallet restores it"
+                + " from its 24 words, and needs no invitation");
+        if (!isForced && !Terminal.agrees("Give the name " + name + " twice?")) {
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("name-taken");
+        }
+    }
+
+    /** Accents count only if something has exactly these. */
+    private List<PublicKey> named(String name) {
+        List<PublicKey> same = name.isEmpty() ? List.of() : named(other -> MemberName.isSame(other, name));
+        return same.isEmpty() ? named(other -> MemberName.isSimilar(other, name)) : same;
+    }
+
+    /** Former members and ended invitations count only if nothing else has the name, which is often given again. */
+    private List<PublicKey> named(Predicate<String> isMeant) {
         List<PublicKey> members = roster.members().stream()
-                .filter(key -> MemberName.isSame(roster.name(key), name))
+                .filter(key -> isMeant.test(roster.name(key)))
                 .toList();
         List<PublicKey> present = present(members);
         List<KnownInvitation> invitations = roster.invitations().stream()
-                .filter(invitation -> MemberName.isSame(invitation.name(), name))
+                .filter(invitation -> isMeant.test(invitation.name()))
                 .toList();
         List<PublicKey> current = new ArrayList<>(present);
         invitations.stream()

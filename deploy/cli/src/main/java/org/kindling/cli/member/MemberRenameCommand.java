@@ -67,7 +67,8 @@ final class MemberRenameCommand implements Runnable {
         Roster roster = Roster.of(peer, printer);
         Sending.requireSecondRules(peer.read(PeerRoutes.NETWORK), "a new name");
         waiting.requireReachable(peer);
-        PublicKey key = new MemberNames(roster, /* areInvitationsMeant= */ false).resolve(member);
+        MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ false);
+        PublicKey key = names.resolve(member);
         Payload payload = payload(key);
         for (PublicKey other : roster.members()) {
             if (!name.isEmpty()
@@ -80,6 +81,7 @@ final class MemberRenameCommand implements Runnable {
                         .because("name-taken");
             }
         }
+        names.confirmUnused(name, key, 1, /* isForced= */ false, printer);
         Hash id = admin.exclusively(() -> price.send(sender, payload, peer, token))
                 .id();
         try {

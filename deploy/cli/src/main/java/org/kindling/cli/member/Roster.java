@@ -17,6 +17,7 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.member.AccessRules;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.member.People;
 import org.kindling.cli.member.invitation.InvitationRecords;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.member.invitation.KnownInvitation.State;
@@ -146,6 +147,17 @@ final class Roster {
     /** The name on the invitation with which it joined; may be empty. */
     String name(PublicKey key) {
         return MemberName.shown(provenance(key).name().orElse(""));
+    }
+
+    People people() {
+        return new People(network.name(), answer.value().members());
+    }
+
+    /** The present members that this name would be taken for. */
+    List<PublicKey> namesakes(String name) {
+        return members().stream()
+                .filter(key -> role(key).isPresent() && MemberName.isSimilar(name(key), name))
+                .toList();
     }
 
     /** The time since a key was last seen; empty if it never was. */

@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "  kindling network create village --out village --consensus pow --interval 2",
             "  kindling network create village --out village --consensus pow --validators 4"
         })
-final class NetworkCreateCommand implements Runnable {
+public final class NetworkCreateCommand implements Runnable {
     private static final long FOUNDER_UNITS = 1_000_000_000L;
     private static final long DEV_UNITS = 1_000_000_000L;
     /** Enough to pay the fees of many recovery transactions, and too little to be worth stealing. */
@@ -123,6 +123,27 @@ final class NetworkCreateCommand implements Runnable {
         }
     }
 
+    /** Makes the keys of the founder and the other administrators, and may add files. */
+    public interface Founders {
+        default KeyPair newAdmin() {
+            return KeyPair.generate(new SecureRandom());
+        }
+
+        /** Whether these keys are written to files. */
+        default boolean hasWalletFiles() {
+            return true;
+        }
+
+        /** @param admins the founder is the first one */
+        default void write(NetworkSpec network, List<KeyPair> admins, Path directory) {}
+    }
+
+    private Founders founders = new Founders() {};
+
+    public void foundedBy(Founders others) {
+        founders = others;
+    }
+
     @Override
     public void run() {
         consensus.rejectExplicit(Consensus.STAKE, StakeOption.FLAGS);
@@ -131,20 +152,26 @@ final class NetworkCreateCommand implements Runnable {
         stake.requireValidators(consensus);
         profile.check(stake.validators(consensus));
         invite.check(profile);
-        KeyPair founder = KeyPair.generate(new SecureRandom());
+        KeyPair founder = founders.newAdmin();
         NetworkKeys keys = new NetworkKeys(
                 founder,
                 StakeNetwork.freshKeys(stake.validators(consensus)),
                 stake.validators(consensus) == 0 ? List.of() : operators.freshKeys(stake),
-                profile.keys(founder));
+                profile.keys(founder, founders::newAdmin));
         List<NetworkSpec.Allocation> allocations = new ArrayList<>(DevKeys.allocations(name, devAccounts, DEV_UNITS));
         allocations.add(allocation(keys.founder(), FOUNDER_UNITS));
         keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
         NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
         NetworkSpec network = unit.applyTo(rules.applyTo(profile.applyTo(open, keys.admins())));
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
-        NewFile.writeAll(
-                out, NetworkFiles.SPEC_FILE, directory -> keys.write(network, invite.trackers(), directory, out));
+        NewFile.writeAll(out, NetworkFiles.SPEC_FILE, directory -> {
+            if (founders.hasWalletFiles()) {
+                keys.write(network, invite.trackers(), directory, out);
+            } else {
+                keys.writeWithoutAdmins(network, invite.trackers(), directory, out);
+            }
+            founders.write(network, keys.admins(), directory);
+        });
         Optional<Capsule> invitation = invite.create(network, founder);
         print(network, keys, invitation.map(Capsule::text));
         invitation.flatMap(CapsuleAdvice::warning).ifPresent(printer::message);

@@ -21,12 +21,16 @@ record NetworkKeys(KeyPair founder, List<KeyPair> validators, List<KeyPair> oper
     /** Writes the keys, the invitation for the founders' peers, and the spec, to be moved to the destination. */
     void write(NetworkSpec network, List<String> trackers, Path directory, Path destination) {
         WalletFile.create(directory.resolve(FOUNDER_FILE), founder);
+        for (int i = 1; i < admins.size(); i++) {
+            WalletFile.create(ProfileOption.keyFile(directory, i + 1), admins.get(i));
+        }
+        writeWithoutAdmins(network, trackers, directory, destination);
+    }
+
+    void writeWithoutAdmins(NetworkSpec network, List<String> trackers, Path directory, Path destination) {
         StakeNetwork.writeKeys(directory, destination, validators);
         for (int i = 0; i < operators.size(); i++) {
             WalletFile.create(StakeNetwork.operatorFile(directory, i + 1), operators.get(i));
-        }
-        for (int i = 1; i < admins.size(); i++) {
-            WalletFile.create(ProfileOption.keyFile(directory, i + 1), admins.get(i));
         }
         if (network.membership().isOn()) {
             String invitation =

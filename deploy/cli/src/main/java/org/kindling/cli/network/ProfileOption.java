@@ -7,13 +7,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.member.People;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -129,11 +130,11 @@ final class ProfileOption {
     }
 
     /** The keys of all administrators: the founder, then new ones; empty in an open network. */
-    List<KeyPair> keys(KeyPair founder) {
+    List<KeyPair> keys(KeyPair founder, Supplier<KeyPair> fresh) {
         List<KeyPair> keys = new ArrayList<>();
         if (hasMembers()) {
             keys.add(founder);
-            keys.addAll(StakeNetwork.freshKeys(admins - 1));
+            Stream.generate(fresh).limit(admins - 1L).forEach(keys::add);
         }
         return keys;
     }
@@ -178,8 +179,8 @@ final class ProfileOption {
     static Capsule foundersInvitation(NetworkSpec network, KeyPair founder, List<String> trackers) {
         // A fork inherits the members that are called "founder".
         String name = network.inheritance().isEmpty()
-                ? "founder"
-                : "founder-" + network.id().hex().substring(0, 4);
+                ? People.FOUNDER
+                : People.FOUNDER + "-" + network.id().hex().substring(0, 4);
         return new GenesisInvitation(
                         FOUNDING_PEERS,
                         Height.of(

@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import org.kindling.peer.shell.PeerOptions;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.identity.CapsuleFile;
+import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.membership.Invitation;
 
@@ -36,7 +39,7 @@ public final class CapsuleArgument {
 
     public static PeerOptions accept(PeerOptions options, String text) {
         if (isText(text)) {
-            return options.invitedBy(capsule(text, "invalid capsule"));
+            return acceptText(options, text, "invalid capsule");
         }
         // A double click selects a capsule without its scheme.
         List<Capsule> bare = capsules(Capsule.SCHEME + text);
@@ -58,6 +61,25 @@ public final class CapsuleArgument {
         }
     }
 
+    /** A capsule file as a text that {@link #accept} reads; empty if that would be too long. */
+    public static Optional<String> text(CapsuleFile file) {
+        return Optional.of(Base64.getUrlEncoder().withoutPadding().encodeToString(IdentityCodec.encode(file)))
+                .filter(encoded -> encoded.length() <= MailedText.VALUE_CHARACTERS_MAX)
+                .map(encoded -> Capsule.SCHEME + encoded);
+    }
+
+    private static PeerOptions acceptText(PeerOptions options, String text, String problem) {
+        List<CapsuleFile> files = new MailedText(text).values(Capsule.SCHEME, candidate -> {
+            try {
+                return Optional.of(IdentityReader.capsuleFile(
+                        Base64.getUrlDecoder().decode(candidate.substring(Capsule.SCHEME.length()))));
+            } catch (MalformedException | IllegalArgumentException other) {
+                return Optional.empty();
+            }
+        });
+        return files.size() == 1 ? options.invitedBy(files.get(0)) : options.invitedBy(capsule(text, problem));
+    }
+
     private static PeerOptions acceptFile(PeerOptions options, byte[] content, String name) {
         try {
             return options.invitedBy(IdentityReader.capsuleFile(content));
@@ -65,7 +87,7 @@ public final class CapsuleArgument {
             // The other text of a mail may be in any encoding.
             String text = TextFile.decodeLeniently(content);
             if (new MailedText(text).mentions(Capsule.SCHEME)) {
-                return options.invitedBy(capsule(text, "invalid capsule in '" + name + "'"));
+                return acceptText(options, text, "invalid capsule in '" + name + "'");
             }
             throw new CommandFailed(
                     ExitCode.REFUSED,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -11,25 +12,27 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.People;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.client.PeerClient;
+import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.membership.MemberName;
 
 /** The words of people for what the ledger counts: the names of members, and amounts in the network's unit. */
 public final class LedgerWords {
     private final String prefix;
     private final Unit unit;
-    private final Supplier<List<MemberAnswer>> source;
-    private @Nullable List<MemberAnswer> named;
+    private final Supplier<People> source;
+    private @Nullable People people;
+    private @Nullable Map<String, MemberAnswer> byAddress;
 
-    private LedgerWords(String prefix, Unit unit, Supplier<List<MemberAnswer>> source) {
+    private LedgerWords(String prefix, Unit unit, Supplier<People> source) {
         this.prefix = prefix;
         this.unit = unit;
         this.source = source;
@@ -39,9 +42,11 @@ public final class LedgerWords {
     public static LedgerWords of(PeerClient peer, NetworkAnswer network) {
         return new LedgerWords(network.addressPrefix(), network.amounts(), () -> {
             try {
-                return Memberships.hasMembers(network)
-                        ? peer.call(PeerRoutes.MEMBERS.at()).members()
-                        : List.of();
+                return new People(
+                        network.name(),
+                        Memberships.hasMembers(network)
+                                ? peer.call(PeerRoutes.MEMBERS.at()).members()
+                                : List.of());
             } catch (IOException e) {
                 throw CommandFailed.ofRequest(e);
             }
@@ -54,7 +59,7 @@ public final class LedgerWords {
 
     /** Without a peer there are no names. */
     public static LedgerWords offline(String prefix, Unit unit) {
-        return new LedgerWords(prefix, unit, List::of);
+        return new LedgerWords(prefix, unit, () -> new People("", List.of()));
     }
 
     public String prefix() {
@@ -67,16 +72,7 @@ public final class LedgerWords {
 
     /** The name of the member with this address; empty text if it has none, or if the peer cannot tell now. */
     public String name(String address) {
-        try {
-            return named().stream()
-                    .filter(member -> address(member).equals(address))
-                    .map(LedgerWords::name)
-                    .findFirst()
-                    .orElse("");
-        } catch (CommandFailed whileIndexing) {
-            named = List.of();
-            return "";
-        }
+        return find(address).map(People::name).orElse("");
     }
 
     /** The address, followed by the name if there is one. */
@@ -86,21 +82,33 @@ public final class LedgerWords {
 
     /** An address, or the name of exactly one present member. */
     public Address recipient(String text) {
-        return LedgerArguments.isAddress(prefix, text)
-                ? LedgerArguments.parse(prefix, text)
-                : member(text)
-                        .map(Address::of)
-                        .orElseThrow(() -> new CommandFailed(
-                                ExitCode.USAGE,
-                                "'" + text + "' is not an address of this network"
-                                        + (named().isEmpty() ? "" : ", nor a name in 'kindling member list'")
-                                        + "; addresses begin with " + prefix + "1 and contain a checksum"));
+        if (LedgerArguments.isAddress(prefix, text)) {
+            return LedgerArguments.parse(prefix, text);
+        }
+        MemberAnswer member = member(text)
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.USAGE,
+                        "'" + text + "' is not an address of this network"
+                                + (people().members().isEmpty() ? "" : ", nor a name in 'kindling member list'")
+                                + "; addresses begin with " + prefix + "1 and contain a checksum"));
+        if (member.role() == RoleName.NONE) {
+            throw new CommandFailed(
+                            ExitCode.USAGE,
+                            People.name(member)
+                                    + " is no longer a member; to pay that account nevertheless, use its address: "
+                                    + address(member))
+                    .because("former-member");
+        }
+        return Address.of(member.key());
     }
 
-    /** The key of a wallet file or a data directory, or else of the member with this name. */
+    /** The key of a wallet file or a data directory, or else of the present or former member with this name. */
     public PublicKey owner(String text) {
         Path file = Path.of(text);
-        return (Files.exists(file) ? Optional.<PublicKey>empty() : member(text))
+        // The treasury has the name of the directory with its keys.
+        boolean hasKey =
+                Files.exists(Files.isDirectory(file) ? NodeKeyFile.in(file).path() : file);
+        return (hasKey ? Optional.<PublicKey>empty() : member(text).map(MemberAnswer::key))
                 .orElseGet(() -> LedgerArguments.publicKey(file));
     }
 
@@ -118,34 +126,49 @@ public final class LedgerWords {
         }
     }
 
-    private Optional<PublicKey> member(String name) {
-        List<MemberAnswer> found = named().stream()
-                .filter(member -> member.role() != RoleName.NONE && MemberName.isSame(name(member), name))
-                .toList();
+    /** A warning if this is the account of a machine; none if the peer cannot tell now. */
+    public Optional<String> warning(Address recipient) {
+        return find(recipient.text(prefix))
+                .filter(member -> people().isMachine(member))
+                .map(member -> "warning: " + (People.name(member).isEmpty() ? address(member) : People.name(member))
+                        + " is the key of a computer or a spare key, not a person or the treasury; 'kindling member"
+                        + " list' shows both kinds");
+    }
+
+    private Optional<MemberAnswer> find(String address) {
+        try {
+            if (byAddress == null) {
+                byAddress = people().members().stream()
+                        .collect(Collectors.toMap(this::address, member -> member, (first, again) -> first));
+            }
+        } catch (CommandFailed whileIndexing) {
+            byAddress = Map.of();
+        }
+        return Optional.ofNullable(byAddress.get(address));
+    }
+
+    private Optional<MemberAnswer> member(String name) {
+        List<MemberAnswer> found = people().called(name);
         if (found.size() > 1) {
             throw new CommandFailed(
                             ExitCode.USAGE,
-                            "'" + name + "' is the name of " + found.size() + " members; use one of their addresses: "
+                            "'" + name + "' is the name of " + found.size()
+                                    + (found.get(0).role() == RoleName.NONE ? " former" : "")
+                                    + " members; use one of their addresses: "
                                     + found.stream().map(this::address).collect(Collectors.joining(", ")))
                     .because("ambiguous-member");
         }
-        return found.stream().findFirst().map(MemberAnswer::key);
+        return found.stream().findFirst();
     }
 
-    private List<MemberAnswer> named() {
-        if (named == null) {
-            named = source.get().stream()
-                    .filter(member -> !name(member).isEmpty())
-                    .toList();
+    private People people() {
+        if (people == null) {
+            people = source.get();
         }
-        return named;
+        return people;
     }
 
     private String address(MemberAnswer member) {
         return Address.of(member.key()).text(prefix);
-    }
-
-    private static String name(MemberAnswer member) {
-        return MemberName.shown(member.provenance().name().orElse(""));
     }
 }

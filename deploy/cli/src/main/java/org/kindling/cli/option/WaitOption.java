@@ -31,22 +31,22 @@ public final class WaitOption {
      * @param missing describes why it does not hold yet; empty when it does
      */
     public void until(String what, Supplier<Optional<String>> missing) {
-        until(what, Duration.ofSeconds(timeoutSeconds), missing);
+        untilNothingMissing(what, Duration.ofSeconds(timeoutSeconds), missing);
     }
 
     /** Like {@link #until}, but waits at least this long, even if {@code --timeout} is less. */
     void untilAfter(String what, Duration least, Supplier<Optional<String>> missing) {
         Duration chosen = Duration.ofSeconds(timeoutSeconds);
-        until(what, chosen.compareTo(least) < 0 ? least : chosen, missing);
+        untilNothingMissing(what, chosen.compareTo(least) < 0 ? least : chosen, missing);
     }
 
     /** Returns when the condition holds. */
     public static void until(String what, Duration limit, BooleanSupplier condition) {
-        until(what, limit, () -> condition.getAsBoolean() ? Optional.empty() : Optional.of(""));
+        untilNothingMissing(what, limit, () -> condition.getAsBoolean() ? Optional.empty() : Optional.of(""));
     }
 
     /** Polls; a peer that does not respond yet counts as an unmet condition. */
-    private static void until(String what, Duration limit, Supplier<Optional<String>> missing) {
+    public static void untilNothingMissing(String what, Duration limit, Supplier<Optional<String>> missing) {
         long deadline = System.nanoTime() + limit.toNanos();
         for (Optional<String> reason = check(missing); reason.isPresent(); reason = check(missing)) {
             if (System.nanoTime() >= deadline) {

@@ -1,6 +1,8 @@
 package org.kindling.cli.peer;
 
 import java.util.List;
+import java.util.function.Function;
+import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.VerboseOption;
@@ -66,17 +68,26 @@ public final class PeerCommand implements Runnable {
     @Option(names = "--json", description = "Print one JSON object when ready.")
     private boolean isJson;
 
-    private List<String> nextSteps = List.of();
+    private Function<RunningPeer, List<String>> firstSteps = peer -> List.of();
+    private boolean isOnlySetUp;
 
-    /** Lines to print for people once the peer runs. */
-    public void thenSay(List<String> lines) {
-        nextSteps = List.copyOf(lines);
+    /** @param steps runs before the peer is reported as ready, and returns lines to print for people */
+    public void then(Function<RunningPeer, List<String>> steps) {
+        firstSteps = steps;
+    }
+
+    /** Stops the peer once it was reported as ready. It serves no wallets, whose port may be that of a service. */
+    public void onlySetUp() {
+        isOnlySetUp = true;
     }
 
     @Override
     public void run() {
         verbosity.apply();
         Printer printer = new Printer(spec);
+        if (isOnlySetUp) {
+            service.withoutWallets();
+        }
         PeerOptions given = service.options(directory.directory());
         ListenOption.Choice choice = listening.choose(given, service.isProxied());
         try {
@@ -103,12 +114,16 @@ public final class PeerCommand implements Runnable {
                             + (directory.isDefault() ? "" : " --data " + ShellWord.of(stored.directory())));
         }
         choice.advice().ifPresent(printer::message);
+        List<String> nextSteps = firstSteps.apply(peer);
         StartReport report = service.report(peer, choice.options(), printer);
         if (isJson) {
             printer.json(report.json());
         } else {
             report.lines().forEach(printer::line);
             nextSteps.forEach(printer::line);
+        }
+        if (isOnlySetUp) {
+            ShutdownSignal.stop();
         }
     }
 }

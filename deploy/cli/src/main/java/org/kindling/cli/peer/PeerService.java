@@ -104,6 +104,13 @@ public final class PeerService {
     @Mixin
     private PublicOption wallets;
 
+    private boolean servesWallets = true;
+
+    /** Checks the options of the public listener, but does not open it. */
+    void withoutWallets() {
+        servesWallets = false;
+    }
+
     public boolean isProxied() {
         return seeds.isProxied();
     }
@@ -139,7 +146,7 @@ public final class PeerService {
         try (InheritanceFile inheritance = InheritanceFile.read(network);
                 RunningPeer peer = RunningPeer.start(facilities, options, apiAddress)) {
             ShutdownSignal.started();
-            forWallets.ifPresent(given -> peer.serveWallets(facilities, given));
+            forWallets.filter(given -> servesWallets).ifPresent(given -> peer.serveWallets(facilities, given));
             inheritance.submitTo(peer.node());
             production.requireSupported(peer.node().spec());
             production.requireHistory(StartReport.ownValidator(peer), canFindPeers(peer, options), data);

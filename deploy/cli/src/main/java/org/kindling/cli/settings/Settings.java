@@ -79,6 +79,9 @@ public final class Settings implements IDefaultValueProvider {
             "--since",
             "--until",
             "--remember",
+            "--then-stop",
+            "--server",
+            "--search",
             "--forget",
             "--at",
             "--withdraw");

@@ -36,8 +36,8 @@ public final class ValidatorChange {
         }
     }
 
-    /** Earlier peers do not tell it. */
-    private static Optional<String> entry(PublicKey key, PeerOption peer) {
+    /** Why an appointed validator does not count yet; empty once it does. Earlier peers do not tell it. */
+    public static Optional<String> entry(PublicKey key, PeerOption peer) {
         return peer.answer(PeerRoutes.FINALITY.at().with("count", 1000))
                 .value()
                 .voters()
@@ -47,8 +47,11 @@ public final class ValidatorChange {
                 .map(voters -> "the new validator does not count yet; leave all validators switched on");
     }
 
-    /** A peer that has removed itself learns the end from the refusal of the others. */
-    private static Optional<String> exit(PublicKey key, NetworkAnswer network, PeerOption peer) {
+    /**
+     * Why a former validator is still needed; empty once it is not. A peer that has removed itself learns the end from
+     * the refusal of the others.
+     */
+    public static Optional<String> exit(PublicKey key, NetworkAnswer network, PeerOption peer) {
         if (peer.read(PeerRoutes.STATUS)
                 .membership()
                 .flatMap(OwnMembership::refusal)

@@ -62,7 +62,7 @@ public final class RecoveryWords {
         this.words = List.copyOf(words);
     }
 
-    static RecoveryWords random(SecureRandom random) {
+    public static RecoveryWords random(SecureRandom random) {
         byte[] entropy = new byte[ENTROPY_BYTES];
         random.nextBytes(entropy);
         return of(entropy);
@@ -149,7 +149,7 @@ public final class RecoveryWords {
         return fixed;
     }
 
-    KeyPair key() {
+    public KeyPair key() {
         try {
             char[] sentence = text().toCharArray();
             byte[] salt = "mnemonic".getBytes(StandardCharsets.US_ASCII);
@@ -187,7 +187,7 @@ public final class RecoveryWords {
     }
 
     /** Numbered, six to a line, for a user who writes them down. */
-    String numbered() {
+    public String numbered() {
         List<String> lines = new ArrayList<>();
         for (int from = 0; from < COUNT; from += 6) {
             int first = from;

@@ -187,7 +187,14 @@ public final class WalletSendCommand implements Runnable {
     /** Names are resolved once. */
     private Payload payload(PeerClient client, NetworkAnswer network) {
         if (resolved == null) {
-            resolved = content.payload(LedgerWords.of(client, network), reference.text());
+            LedgerWords words = LedgerWords.of(client, network);
+            resolved = content.payload(words, reference.text());
+            if (resolved instanceof Payload.Transfer transfer) {
+                transfer.payments().stream()
+                        .flatMap(payment -> words.warning(payment.to()).stream())
+                        .distinct()
+                        .forEach(printer::message);
+            }
         }
         return resolved;
     }

@@ -14,7 +14,6 @@ import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.NetworkCreateCommand;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.HttpsOption;
-
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.peer.PeerCommand;
 import org.kindling.cli.settings.Settings;
@@ -95,6 +94,11 @@ final class FirstStart {
 
     @Option(names = "--json", description = "Print one JSON object when ready, that of 'kindling peer'.")
     private boolean isJson;
+
+    /** Rejects wrong options before anything is created. */
+    void check() {
+        https.arguments();
+    }
 
     Path directory() {
         return directory.directory();

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  kindling init club",
             "  kindling init club --unit EUR --public-listen 0.0.0.0:8080     for members with phones",
-            "  kindling init club --unit EUR --server --public-listen 0.0.0.0:8080     on a server",
+            "  kindling init club --unit EUR --server --https club.example --accept-terms     on a server",
             "  kindling init club --tracker http://club.example:7070      for members at home; see 'kindling host'",
             "",
             "Later starts need only: kindling peer"
@@ -76,6 +76,7 @@ final class InitCommand implements Callable<Integer> {
         Path keys = out == null ? Path.of(name) : out;
         List<String> trackerOptions =
                 trackers.stream().map(url -> "--tracker=" + url).toList();
+        start.check();
         requireNoOtherNetwork(keys);
         boolean isNew = !Files.exists(keys.resolve(NetworkFiles.SPEC_FILE));
         if (isOnServer) {

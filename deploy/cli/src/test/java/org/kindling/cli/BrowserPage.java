@@ -25,6 +25,9 @@ import java.util.regex.Pattern;
  * <p>Records the messages in the browser's console, and every request to another host than the page's own peer.
  */
 final class BrowserPage implements AutoCloseable {
+    /** Of the form that a peer announces in a local network; this browser takes it for 127.0.0.1. */
+    static final String LOCAL_NAME = "kindling-0123456789ab.local";
+
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     /** Violations that keep people from using the page, as axe-core rates them. */
     private static final String SERIOUS_VIOLATIONS = """
@@ -43,7 +46,8 @@ final class BrowserPage implements AutoCloseable {
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",
-            "--host-resolver-rules=MAP club.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+            "--host-resolver-rules=MAP club.test 127.0.0.1, MAP " + LOCAL_NAME
+                    + " 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
 
     private final Playwright playwright =
             Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -121,11 +125,12 @@ final class BrowserPage implements AutoCloseable {
 
     /** A new phone of 390 px, with an empty storage. It reports only errors of scripts, because its peers may die. */
     Page phone(ColorScheme scheme) {
-        BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(390, 780)
-                .setDeviceScaleFactor(1.5)
-                .setHasTouch(true)
-                .setColorScheme(scheme));
+        return phone(new Browser.NewContextOptions().setLocale("en-US").setColorScheme(scheme));
+    }
+
+    Page phone(Browser.NewContextOptions options) {
+        BrowserContext context = browser.newContext(
+                options.setViewportSize(390, 780).setDeviceScaleFactor(1.5).setHasTouch(true));
         context.setDefaultTimeout(PATIENCE_MILLIS);
         screens.add(context);
         Page page = context.newPage();

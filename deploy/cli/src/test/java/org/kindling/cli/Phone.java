@@ -40,6 +40,14 @@ final class Phone {
         return this;
     }
 
+    /** At a page that offers it, with or without a link. */
+    Phone restore(String typed) {
+        tap("I already have 24 words");
+        field("Your 24 words").fill(typed);
+        tap("Restore");
+        return this;
+    }
+
     String words() {
         return words;
     }
@@ -91,6 +99,17 @@ final class Phone {
         field("Reference").fill(reference);
         tap("Review");
         sees("cannot be taken back");
+    }
+
+    /** All that the screen shows. */
+    String text() {
+        return page.locator("main").innerText();
+    }
+
+    /** Keeps a picture of the whole page. */
+    void photograph(String name) {
+        page.screenshot(
+                new Page.ScreenshotOptions().setFullPage(true).setPath(PICTURES.resolve("wallet-" + name + ".png")));
     }
 
     /** Checks the screen with axe-core, and keeps a picture of it. */

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
@@ -113,6 +115,16 @@ final class WalletClub implements AutoCloseable {
 
     void pay(String payment, String reference) {
         at("me", "wallet", "send", founder(), "--to", payment, "--reference", reference, "--wait", "final");
+    }
+
+    /** The references in a member's history that begin with {@code bill-}, sorted. */
+    List<String> bills(String member) {
+        return Pattern.compile("bill-[\\w-]+")
+                .matcher(at("me", "wallet", "history", member, "--all", "--csv"))
+                .results()
+                .map(MatchResult::group)
+                .sorted()
+                .toList();
     }
 
     @Override

@@ -242,6 +242,11 @@ final class WalletPageIT {
         admin.tap("Create the invitation");
         String link = admin.field("Invitation").inputValue();
         admin.inspect("invitation");
+        admin.tap("Back", "Create the invitation");
+        admin.sees("An open invitation has this name");
+        admin.field("Name").fill("clára");
+        admin.tap("Create the invitation");
+        admin.sees("Another member has this name");
         Phone ben = phone(ColorScheme.LIGHT).join(link);
 
         openMember(admin, MARKUP);
@@ -255,6 +260,7 @@ final class WalletPageIT {
         Download export = admin.page.waitForDownload(() -> admin.tap("Export"));
         assertThat(Files.readString(export.path())).contains("\"'=1+1\",\"member\",\"12.00\"");
 
+        admin.page.getByText("Machines and spare keys").tap();
         admin.line("validator").getByRole(AriaRole.BUTTON).tap();
         admin.tap("Remove");
         admin.sees("This is the only validator");
@@ -264,7 +270,7 @@ final class WalletPageIT {
         admin.tap("Remove");
         admin.isFinal("Removed");
         ben.page.reload();
-        ben.sees("ask an administrator");
+        ben.sees("belongs to no present member");
 
         club.kill("second");
         admin.page.reload();
@@ -356,10 +362,7 @@ final class WalletPageIT {
 
         Phone restored = phone(ColorScheme.LIGHT);
         restored.page.navigate(club.at("me", "wallet", "link"));
-        restored.tap("I already have 24 words");
-        restored.field("Your 24 words").fill(anna.words());
-        restored.tap("Restore");
-        restored.hasBalance("6.00 EUR");
+        restored.restore(anna.words()).hasBalance("6.00 EUR");
     }
 
     private void found(String host) throws Exception {

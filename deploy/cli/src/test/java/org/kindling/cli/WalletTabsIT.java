@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -98,7 +96,7 @@ final class WalletTabsIT {
         anna.hasBalance("98.00 EUR");
         // That is how the released page stops.
         failures.removeIf(failure -> failure.contains("removed from this browser"));
-        assertThat(bills()).containsExactly("bill-not-signed", "bill-without-answer");
+        assertThat(club.bills("Anna")).containsExactly("bill-not-signed", "bill-without-answer");
         assertThat(localStorage(anna)).doesNotContain(anna.words());
         anna.tap("More", "Show my 24 words");
         assertThat(String.join(" ", anna.page.locator(".words li").allTextContents()))
@@ -124,7 +122,7 @@ final class WalletTabsIT {
 
         updated.isFinal("bill-late");
         updated.hasBalance("98.00 EUR");
-        assertThat(bills()).containsExactly("bill-early", "bill-late");
+        assertThat(club.bills("Anna")).containsExactly("bill-early", "bill-late");
     }
 
     @Test
@@ -147,7 +145,7 @@ final class WalletTabsIT {
         tabs.forEach(tab -> tab.tap("Pay 1.00 EUR"));
 
         tabs.forEach(tab -> tab.hasBalance("93.00 EUR"));
-        assertThat(bills()).hasSize(TABS).doesNotHaveDuplicates();
+        assertThat(club.bills("Anna")).hasSize(TABS).doesNotHaveDuplicates();
         context.waitForCondition(() -> streams.size() == 1);
         tabs.forEach(tab -> setHidden(tab, true));
         context.waitForCondition(streams::isEmpty);
@@ -164,14 +162,14 @@ final class WalletTabsIT {
         succeed("wallet", "restore", club.path("anna.wallet"), "--words-file", club.path("words.txt"));
         anna.page.route("**/v1/txs", Route::abort);
         pay(anna, "bill-of-phone");
-        anna.sees("Waiting for a connection");
+        anna.sees("is on and can be reached");
 
         String wallet = club.path("anna.wallet");
         club.at("me", "wallet", "send", wallet, "--to", "Treasurer=2", "--reference", "bill-of-pc", "--wait", "final");
         anna.page.unrouteAll();
 
         anna.isFinal("bill-of-phone");
-        assertThat(bills()).containsExactly("bill-of-pc", "bill-of-phone");
+        assertThat(club.bills("Anna")).containsExactly("bill-of-pc", "bill-of-phone");
     }
 
     @Test
@@ -205,7 +203,7 @@ final class WalletTabsIT {
 
         second.sees("You have paid this already, on");
         second.inspect("paid-already");
-        assertThat(bills()).containsExactly("bill-cake");
+        assertThat(club.bills("Anna")).containsExactly("bill-cake");
         second.tap("Pay 3.00 EUR again");
         anna.hasBalance("94.00 EUR");
     }
@@ -227,16 +225,6 @@ final class WalletTabsIT {
         phone.preparePayment("Treasurer", "1", reference);
         phone.tap("Pay 1.00 EUR");
         phone.sees("History");
-    }
-
-    /** The references of the payments that the ledger has, sorted. */
-    private List<String> bills() {
-        return Pattern.compile("bill-[\\w-]+")
-                .matcher(club.at("me", "wallet", "history", "Anna", "--all", "--csv"))
-                .results()
-                .map(MatchResult::group)
-                .sorted()
-                .toList();
     }
 
     private static String localStorage(Phone phone) {

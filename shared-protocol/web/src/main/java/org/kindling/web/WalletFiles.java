@@ -8,21 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.Hash;
 
 /** The wallet page as a set of static files. */
 public final class WalletFiles {
     public static final String PAGE = "index.html";
 
     private static final String WEBJARS = "/META-INF/resources/webjars/";
-    private static final String OWN = PAGE + " wallet.css manifest.json icon.svg worker.js";
+    private static final String OWN = PAGE + " wallet.css manifest.json icon.svg";
+    private static final String WORKER = "worker.js";
     private static final String PACKAGE =
             "addresses bytes client codec curve errors index keys mail members messages outbox peers proofs schema"
                     + " text validators waiting wordlist words";
     private static final String WALLET =
-            "cosign database decisions deeds documents dom home main migration more navigation pay receive recovery "
-                    + "retry sharing start storage tabs treasurer wallet";
+            "cosign creation database decisions deeds documents dom handover home language main migration more"
+                    + " navigation origin pay receive recovery refusals retry sharing start storage tabs treasurer wallet"
+                    + " texts/de texts/en texts/es texts/fr";
 
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(
@@ -53,9 +57,22 @@ public final class WalletFiles {
         Stream<String> own = Stream.of(
                         Stream.of(OWN.split(" ")), modules("kindling", PACKAGE), modules("wallet", WALLET))
                 .flatMap(paths -> paths);
-        return Stream.concat(own, LIBRARIES.keySet().stream())
+        List<Entry> files = Stream.concat(own, LIBRARIES.keySet().stream())
                 .map(path -> new Entry(path, read(LIBRARIES.getOrDefault(path, path))))
                 .toList();
+        return Stream.concat(files.stream(), Stream.of(worker(files))).toList();
+    }
+
+    /** The service worker changes with any file, which makes browsers store them all anew. */
+    private static Entry worker(List<Entry> files) {
+        String paths = files.stream()
+                .map(file -> file.path().equals(PAGE) ? "." : file.path())
+                .collect(Collectors.joining(" "));
+        Bytes content = files.stream().map(Entry::content).reduce(Bytes.EMPTY, Bytes::concat);
+        String script = new String(read(WORKER).toArray(), StandardCharsets.UTF_8)
+                .replace("$FILES", paths)
+                .replace("$VERSION", Hash.sha256(content.toArray()).hex());
+        return new Entry(WORKER, Bytes.wrap(script.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The word list of BIP 39, which wallet files share with the page. */

@@ -6,10 +6,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.kindling.protocol.Fault;
 
 class WalletFilesTest {
     private static final Pattern IMPORT = Pattern.compile("(?:from |import |src=|href=|new URL\\()['\"]([^'\"]+)['\"]");
@@ -28,6 +31,21 @@ class WalletFilesTest {
                 .toList();
 
         assertThat(loaded).contains("lib/nacl.js", "wallet/main.js").isSubsetOf(paths);
+    }
+
+    @Test
+    void everyFaultOfATransactionThatThePageCanMakeHasASentence() {
+        Set<Fault> faults = EnumSet.range(Fault.TRANSACTION_OF_ANOTHER_NETWORK, Fault.TOO_MANY_UNSETTLED);
+        faults.addAll(EnumSet.range(Fault.RULES_TOO_OLD, Fault.NOT_INHERITED));
+        faults.removeIf(fault -> fault.name().matches("STAK.*|VALIDATOR_.*"));
+        String refusals = WalletFiles.all().stream()
+                .filter(file -> file.path().equals("wallet/refusals.js"))
+                .map(file -> new String(file.content().toArray(), StandardCharsets.UTF_8))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(refusals.split("[\\s']+", -1))
+                .containsAll(faults.stream().map(Fault::slug).toList());
     }
 
     @Test

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
         name = "page",
         description = {
             "Write the wallet for phones as static files, for any web server.",
-            "They are the same for every network. In a link, replace what stands before '#' with the URL of the directory."
+            "They are the same for every network. In a link, replace what stands before '#' with their URL.",
+            "Serve them at a host name of their own: every page of the same host can read the members' keys."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
@@ -51,6 +52,8 @@ final class WalletPageCommand implements Runnable {
             throw new CommandFailed(ExitCode.FAILED, "'" + out + "' cannot be written: " + FileFailure.reason(e), e);
         }
         Path page = out.resolve(WalletFiles.PAGE);
+        printer.message("warning: serve these files at a host name of their own, such as wallet.club.example;"
+                + " every other page of the same host can read the members' keys");
         printer.result(new Result(page, files.size()), page.toString());
     }
 }

@@ -1,16 +1,12 @@
 // The wallets in IndexedDB, whose transactions exclude each other across tabs, also over plain HTTP.
-import {KindlingError} from '../kindling/index.js';
+import {t} from './language.js';
+import {Refusal} from './refusals.js';
 
 const NAME = 'kindling-wallet';
 const TABLE = 'wallets';
 
 /** @param {unknown} cause */
-const unusable = cause =>
-  new KindlingError(
-    'storage-failed',
-    `This browser cannot store the wallet (${cause instanceof Error ? cause.name : 'no reason given'}). ` +
-      'Leave its private mode, allow site data, or free some space.'
-  );
+const unusable = cause => new Refusal(t('cannotStore', {reason: cause instanceof Error ? cause.name : '?'}));
 
 /** @returns {Promise<IDBDatabase>} */
 const connect = () =>

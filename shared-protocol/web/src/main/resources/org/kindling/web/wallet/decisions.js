@@ -1,28 +1,15 @@
 // Decisions of administrators about a member: the peer predicts the effect, and refuses as it does for the commands.
-import {ROLES, addressOf, changeDigest, check, decisionText, fromHex, hex, withApproval} from '../kindling/index.js';
+import {ROLES, addressOf, changeDigest, decisionText, fromHex, hex, withApprovalAsync} from '../kindling/index.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
+import {t} from './language.js';
 import {goHome} from './navigation.js';
+import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
 
 /** @typedef {import('../kindling/codec.js').Message} Message */
 
 const ROLE_NAMES = ['none', 'member', 'validator', 'admin', 'validator-admin'];
-
-/** @type {Record<string, string>} */
-const OBJECTIONS = {
-  'not-linked': 'Its peer is not running. Start it first.',
-  'not-synced': 'Its peer is still catching up. Wait for that.',
-  'carries-another-key': 'Its peer runs with another key. Appoint that one.',
-  'last-validator': 'This is the only validator, so all payments would stop. Appoint another one first.',
-  'too-few-running':
-    'Too few validators would be running, so payments would not become final. Start the absent ones first.',
-  'carries-validator': 'This peer runs a validator. Remove that validator first.',
-  'ledger-behind': 'The peer is still catching up. Try again later.',
-  'admins-too-few': 'Too few administrators would remain. Appoint another one first.',
-  'member-changed-since': 'This changes nothing, or another decision came first.',
-  'already-waiting': 'This decision is already on its way.'
-};
 
 /**
  * Fails with the objection, if there is one.
@@ -37,31 +24,27 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
     network,
     rules: {membership}
   } = wallet.client.charter;
-  check(wallet.isAdmin, 'approvals-missing', 'Only an administrator can approve this.');
-  check(!wanted.notice && role < ROLE_NAMES.length, 'bad-request', 'This needs no approval.');
+  demand(wallet.isAdmin, t('adminsOnly'));
+  demand(!wanted.notice && role < ROLE_NAMES.length, t('noApproval'));
   const forecast = await wallet.client.ask(peer =>
     peer.json(`/v1/members/${hex(member)}/forecast?role=${ROLE_NAMES[role]}`)
   );
   const objection =
     forecast.objection ?? ((wanted.sequence ?? forecast.sequence) !== forecast.sequence && 'member-changed-since');
-  check(!objection, objection, `Nothing was signed. ${OBJECTIONS[objection] ?? `The peer objects: ${objection}.`}`);
-  check(
-    !forecast.needsNotice,
-    'notice-needed',
-    'Nothing was signed. Another administrator gets two days of notice first; “kindling member revoke” gives it.'
-  );
+  const refusal = objection || (forecast.needsNotice && 'notice-needed');
+  demand(!refusal, t('nothingSigned', {reason: sentenceOf(String(refusal))}));
   const content = {network, member, role, sequence: forecast.sequence};
-  const approvals = withApproval(earlier, wallet.key, changeDigest(content));
+  const approvals = await withApprovalAsync(earlier, wallet.key, changeDigest(content));
   const isCritical = role > ROLES.member || ROLE_NAMES.indexOf(forecast.before) > ROLES.member;
   const missing = (isCritical ? membership.needed : 1) - approvals.length;
   const sign = async () => {
     if (missing > 0) {
       open({
-        title: 'More approvals needed',
+        title: t('approvalsNeeded'),
         content: [
-          p(`Nothing has changed yet: ${missing} more must approve it, with “Co-sign”.`),
-          shared(decisionText({content, approvals}), 'Decision'),
-          button('Done', goHome)
+          p(t('passOnDecision', {count: missing})),
+          shared(decisionText({content, approvals}), t('decision')),
+          button(t('done'), goHome)
         ]
       });
     } else {
@@ -73,24 +56,24 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const who = key => wallet.label(addressOf(key));
   const isInvitation = forecast.before === 'none' && role === ROLES.none;
   return {
-    title: 'Confirm',
+    title: t('confirm'),
     content: [
       facts([
-        [isInvitation ? 'Withdraws the invitation' : role ? `Makes ${ROLE_WORDS[role]}` : 'Removes', who(member)],
-        ['Key', hex(member)],
-        ['Approved by', earlier.map(each => who(each.operator)).join(', ')],
+        [isInvitation ? t('withdraws') : role ? t('makes', {role: ROLE_WORDS[role]}) : t('removes'), who(member)],
+        [t('key'), !wallet.isKnownByName(wallet.client.addressText(addressOf(member))) && hex(member)],
+        [t('approvedBy'), earlier.map(each => who(each.operator)).join(', ')],
         [
-          'Afterwards',
-          forecast.changesValidators && `${forecast.needed} of ${forecast.validators.length} validators must run.`
+          t('afterwards'),
+          forecast.changesValidators && t('mustRun', {needed: forecast.needed, count: forecast.validators.length})
         ],
         [
-          'Not running now',
+          t('notRunning'),
           forecast.changesValidators &&
             forecast.absent.map((/** @type {{key: string}} */ each) => who(fromHex(each.key))).join(', ')
         ],
-        ['Their balance', !role && !isInvitation && 'stays in their account.']
+        [t('theirBalance'), !role && !isInvitation && t('balanceStays')]
       ]),
-      confirmation(isInvitation ? 'Withdraw' : role ? 'Approve' : 'Remove', sign)
+      confirmation(isInvitation ? t('withdraw') : role ? t('approve') : t('remove'), sign)
     ]
   };
 }

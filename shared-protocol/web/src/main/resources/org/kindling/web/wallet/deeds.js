@@ -1,10 +1,11 @@
 // What a transaction does, in the words of a member.
 import {addressOf, hex, shownName} from '../kindling/index.js';
+import {t} from './language.js';
 
 /** @typedef {import('../kindling/codec.js').Message} Message */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 
-export const ROLE_WORDS = ['no member', 'member', 'validator', 'administrator', 'validator and administrator'];
+export const ROLE_WORDS = [t('roleNone'), t('roleMember'), t('roleValidator'), t('roleAdmin'), t('roleBoth')];
 
 /**
  * One line of a history.
@@ -21,24 +22,27 @@ export function deed(wallet, body) {
   const sum = some => some.reduce((total, each) => total + each.amount, 0);
   const note = body.transfer?.reference;
   if (body.transfer && wallet.isOwn(body.sender)) {
-    return {
-      title: `To ${others.map(each => wallet.label(each.to)).join(', ') || 'yourself'}`,
-      units: -sum(others),
-      note
-    };
+    const name = others.map(each => wallet.label(each.to)).join(', ');
+    return {title: name ? t('toName', {name}) : t('toYourself'), units: -sum(others), note};
   }
   if (received.length)
-    return {title: body.inherit ? 'Carried over' : `From ${who(body.sender)}`, units: sum(received), note};
-  if (body.notarisation) return {title: 'Notarised a file', note: `SHA-256 ${hex(body.notarisation).slice(0, 16)}…`};
-  if (body.join) return {title: 'Joined'};
-  if (body.rename) return {title: `Named a member ${shownName(body.rename.name)}`};
-  if (body.setKeys) return {title: 'Set the keys and the recovery'};
-  if (body.recoverKeys) return {title: `Recovery of ${who(body.recoverKeys.content.account)}`};
+    return {
+      title: body.inherit ? t('carriedOver') : t('fromName', {name: who(body.sender)}),
+      units: sum(received),
+      note
+    };
+  if (body.notarisation) return {title: t('notarised'), note: `SHA-256 ${hex(body.notarisation).slice(0, 16)}…`};
+  if (body.join) return {title: t('joined')};
+  if (body.rename) return {title: t('named', {name: shownName(body.rename.name)})};
+  if (body.setKeys) return {title: t('keysSet')};
+  if (body.recoverKeys) return {title: t('recoveryOf', {name: who(body.recoverKeys.content.account)})};
   if (body.memberChange) {
     const {member, role} = body.memberChange.content;
-    return {title: role ? `Made ${who(member)} ${ROLE_WORDS[role]}` : `Removed ${who(member)}`};
+    return {
+      title: role ? t('madeRole', {name: who(member), role: ROLE_WORDS[role]}) : t('removed', {name: who(member)})
+    };
   }
-  return {title: body.transfer ? `Payment by ${who(body.sender)}` : 'Other transaction'};
+  return {title: body.transfer ? t('paymentBy', {name: who(body.sender)}) : t('otherEntry')};
 }
 
 /**
@@ -54,17 +58,20 @@ export function details(body, {address, amount}) {
   return {
     isKnown,
     rows: [
-      ['Account', address(addressOf(body.sender))],
+      [t('account'), address(addressOf(body.sender))],
       ...(body.transfer?.payments ?? []).map((/** @type {Message} */ each) => [
-        `Pays ${amount(each.amount)} to`,
+        t('paysTo', {amount: amount(each.amount)}),
         address(each.to)
       ]),
-      ['Reference', body.transfer?.reference],
-      ['Notarises the file with the SHA-256', body.notarisation && hex(body.notarisation)],
-      ['Gives control of the account to', keys && `${keys.signers.needed} of ${keys.signers.keys.map(hex).join(', ')}`],
-      ['Recovery by the administrators', keys && (days ? `after ${days} days` : 'not possible')],
-      ['Does', !isKnown && 'something that only the kindling program can show'],
-      ['Fee', body.fee > 0 && amount(body.fee)]
+      [t('reference'), body.transfer?.reference],
+      [t('notarisesHash'), body.notarisation && hex(body.notarisation)],
+      [
+        t('givesControl'),
+        keys && t('someOf', {count: keys.signers.needed, keys: keys.signers.keys.map(hex).join(', ')})
+      ],
+      [t('recoveryBy'), keys && (days ? t('afterDays', {days}) : t('never'))],
+      [t('does'), !isKnown && t('unknownEffect')],
+      [t('fee'), body.fee > 0 && amount(body.fee)]
     ]
   };
 }
@@ -74,6 +81,7 @@ export const wordsOf = wallet => ({
   /** @param {Uint8Array} address */
   address(address) {
     const text = wallet.client.addressText(address);
+    if (wallet.isKnownByName(text)) return wallet.label(address);
     return wallet.nameOf(text) ? `${wallet.nameOf(text)} (${text})` : text;
   },
   /** @param {number} units */

@@ -1,17 +1,10 @@
 // Notarising files, and saving and checking proofs.
-import {
-  TRUSTING_PERIOD_MILLIS,
-  addressText,
-  amountText,
-  check,
-  hashFile,
-  hex,
-  nameIn,
-  verifyProof
-} from '../kindling/index.js';
+import {TRUSTING_PERIOD_MILLIS, addressText, hashFile, hex, nameIn, verifyProof} from '../kindling/index.js';
 import {details, wordsOf} from './deeds.js';
-import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p, when} from './dom.js';
+import {VERBATIM, button, confirmation, facts, field, fill, folded, form, h, open, p} from './dom.js';
+import {shownAmount, t, when} from './language.js';
 import {sendOrPassOn} from './pay.js';
+import {demand} from './refusals.js';
 import {download} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -21,7 +14,7 @@ const PROOF_BYTES_MAX = 8 << 20;
 
 /** @type {(file: File, progress: HTMLElement) => Promise<Uint8Array>} */
 const hashed = (file, progress) =>
-  hashFile(file, share => fill(progress, `Reading the file: ${Math.floor(100 * share)} %`)).finally(() =>
+  hashFile(file, share => fill(progress, t('reading', {percent: Math.floor(100 * share)}))).finally(() =>
     fill(progress)
   );
 
@@ -34,25 +27,23 @@ export function receiptScreen(wallet, {id, body, timeMillis}, name = id.slice(0,
         const query = new URLSearchParams({transactions: id, with: 'evidence', time: String(Date.now())});
         const bytes = await peer.bytes(`/v1/proof?${query}`);
         const {transactions} = await verifyProof(bytes, wallet.fingerprint);
-        check(
-          transactions.length === 1 && transactions[0].id === id,
-          'incomplete',
-          'No peer proves it now. Try again later.'
-        );
+        demand(transactions.length === 1 && transactions[0].id === id, t('catchingUp'));
         return bytes;
       })
     );
   const {rows, isKnown} = details(body, wordsOf(wallet));
   return {
-    title: 'Receipt',
+    title: t('receipt'),
     content: [
-      facts([
-        ...rows.filter(([title]) => isKnown || title !== 'Does'),
-        ['Time', when(timeMillis)],
-        ['Transaction', id]
-      ]),
-      isKnown && button('Save a proof', save, 'main'),
-      isKnown && p(`An outsider can check it with the fingerprint of this network: ${wallet.fingerprint}`, 'quiet')
+      facts([...rows.filter(([title]) => isKnown || title !== t('does')), [t('time'), when(timeMillis)]]),
+      isKnown && button(t('saveProof'), save, 'main'),
+      folded(
+        t('details'),
+        facts([
+          [t('transaction'), id],
+          [t('outsiderChecks'), isKnown && wallet.fingerprint]
+        ])
+      )
     ]
   };
 }
@@ -73,24 +64,21 @@ export function notariseScreen(wallet) {
       );
     const first = (await wallet.client.transactions(ids)).find(each => hex(each.body.notarisation ?? []) === hex(hash));
     open({
-      title: 'Confirm',
+      title: t('confirm'),
       content: [
         facts([
-          ['File', file.name],
+          [t('file'), file.name],
           ['SHA-256', hex(hash)],
-          ['Already notarised', first && when(first.timeMillis)]
+          [t('notarisedAlready'), first && when(first.timeMillis)]
         ]),
-        first && button('Show that receipt', () => open(receiptScreen(wallet, first, file.name))),
-        confirmation(first ? 'Notarise it again' : 'Notarise', () => sendOrPassOn(wallet, {notarisation: hash}))
+        first && button(t('showReceipt'), () => open(receiptScreen(wallet, first, file.name))),
+        confirmation(first ? t('notariseAgain') : t('notarise'), () => sendOrPassOn(wallet, {notarisation: hash}))
       ]
     });
   };
   return {
-    title: 'Notarise a file',
-    content: [
-      p('This proves later that the file existed today, unchanged. The file stays on this device, so keep it.'),
-      form('Continue', review, field('File', input), progress)
-    ]
+    title: t('notariseFile'),
+    content: [p(t('notariseWhy')), form(t('continue'), review, field(t('file'), input), progress)]
   };
 }
 
@@ -108,48 +96,36 @@ export function checkScreen(fingerprint = '') {
       isFinal,
       header
     } = await verifyProof(bytes, trusted.value.trim());
-    check(transactions.length, 'incomplete', 'The proof contains no transaction.');
+    demand(transactions.length, t('proofEmpty'));
     const [{body, timeMillis}] = transactions;
     const [file] = document.files ?? [];
-    check(
-      !file || hex(await hashed(file, progress)) === hex(body.notarisation ?? []),
-      'other-document',
-      'The proof is not for this file: it is another one, or it was changed.'
-    );
+    demand(!file || hex(await hashed(file, progress)) === hex(body.notarisation ?? []), t('otherFile'));
     const {rows} = details(body, {
       address: address => addressText(rules.addressPrefix, address),
-      amount: units => amountText(rules.unit ?? {symbol: '', decimals: 0}, units)
+      amount: units => shownAmount(rules.unit ?? {symbol: '', decimals: 0}, units)
     });
     const name = transactions
       .map(each => nameIn(each.body, body.sender))
       .filter(Boolean)
       .pop();
     open({
-      title: isFinal ? 'The proof is valid' : 'Not proven',
+      title: isFinal ? t('proofValid') : t('proofInvalid'),
       content: [
-        isFinal
-          ? p(`✓ This is final in the network ${rules.name}.`, 'good')
-          : p(
-              `This network has no validators. Ask a peer that you trust whether block ${header.height} is that of` +
-                ' the proof; “kindling verify” shows how.',
-              'bad'
-            ),
-        facts([['File', file?.name], ['Signed by', name], ...rows, ['Time', when(timeMillis)]]),
-        isFinal &&
-          Date.now() - rules.genesisTimeMillis > TRUSTING_PERIOD_MILLIS &&
-          p('The network is more than 400 days old. Its former validators could forge a proof together.', 'quiet')
+        isFinal ? p(t('finalIn', {name: rules.name}), 'good') : p(t('noValidators', {height: header.height}), 'bad'),
+        facts([[t('file'), file?.name], [t('signedBy'), name], ...rows, [t('time'), when(timeMillis)]]),
+        isFinal && Date.now() - rules.genesisTimeMillis > TRUSTING_PERIOD_MILLIS && p(t('oldNetwork'), 'quiet')
       ]
     });
   };
   return {
-    title: 'Check a proof',
+    title: t('checkProof'),
     content: [
       form(
-        'Check',
+        t('check'),
         verify,
-        field('Proof', proof),
-        field('The notarised file (optional)', document),
-        field('Fingerprint of the network, from a source that you trust', trusted),
+        field(t('proof'), proof),
+        field(t('notarisedFile'), document),
+        field(t('trustedFingerprint'), trusted),
         progress
       )
     ]

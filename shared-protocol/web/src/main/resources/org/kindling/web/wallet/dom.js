@@ -1,5 +1,7 @@
 // Elements and screens. All text enters the page as text nodes, never as markup.
-import {KindlingError, printable} from '../kindling/index.js';
+import {printable} from '../kindling/index.js';
+import {t} from './language.js';
+import {sentence} from './refusals.js';
 
 /** @typedef {Node | string | false | undefined} Child */
 /**
@@ -47,11 +49,8 @@ export const p = (text, style = '') => h('p', {class: style}, text);
 export const facts = rows =>
   h('dl', {class: 'card'}, ...rows.flatMap(([name, value]) => (value ? [h('dt', {}, name), h('dd', {}, value)] : [])));
 
-/** @param {unknown} error */
-export const sentence = error =>
-  error instanceof KindlingError
-    ? error.message.replace(/^./, first => first.toUpperCase())
-    : `This did not work: ${error instanceof Error ? error.message : error}`;
+/** What a member rarely needs, out of sight. @type {(summary: string, ...content: Child[]) => HTMLDetailsElement} */
+export const folded = (summary, ...content) => h('details', {}, h('summary', {}, summary), ...content);
 
 /**
  * Runs the action of a button once at a time, and shows its failure there.
@@ -125,9 +124,6 @@ export const field = (label, control) => h('label', {}, label, control);
 export const choice = options =>
   h('select', {}, ...options.map(([value, text]) => h('option', {value: `${value}`}, text)));
 
-/** @param {number} millis */
-export const when = millis => new Date(millis).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
-
 /** A reload, or “Open in browser” of a messenger, takes the present address. */
 function showAddress() {
   const link = screens.find(screen => screen.link)?.link ?? '';
@@ -139,10 +135,11 @@ function render() {
   const {title, content} = screens[screens.length - 1];
   const heading = h('h1', {tabindex: '-1'}, title);
   const back = screens.length > 1 && button('←', () => history.back(), 'back');
-  if (back) back.setAttribute('aria-label', 'Back');
+  if (back) back.setAttribute('aria-label', t('back'));
   fill(document.getElementsByTagName('main')[0], h('header', {}, back, heading), ...content);
-  document.title = `${title} · Wallet`;
+  document.title = t('tabTitle', {title});
   changed();
+  scrollTo(0, 0);
   heading.focus();
   avoidFinger();
 }

@@ -1,26 +1,24 @@
 // The balance and the history.
-import {KindlingError, decode, fromBase64, fromHex, isOpen, transactionOf} from '../kindling/index.js';
+import {decode, fromBase64, fromHex, isOpen, transactionOf} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
-import {button, confirmation, fill, h, open, p, sentence, when} from './dom.js';
+import {button, confirmation, fill, h, open, p} from './dom.js';
+import {t, when} from './language.js';
 import {moreScreen} from './more.js';
 import {payScreen} from './pay.js';
 import {receiveScreen} from './receive.js';
 import {recoveryWarning} from './recovery.js';
+import {hasCode, sentence, sentenceOf} from './refusals.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Child} Child */
+/** @typedef {import('./handover.js').Entry} Entry */
 
-const STATES = {
-  waiting: 'Waiting',
-  pending: 'Pending',
-  refused: 'Refused',
-  expired: 'Not made',
-  unproven: 'Not confirmed. Look at your balance before you repeat it'
-};
+/** While the validators run, a payment is final well within this time. */
+const CONFIRMATION_MILLIS = 10_000;
 
-/** @param {unknown} failure */
-const isOffline = failure => failure instanceof KindlingError && failure.code === 'unreachable';
+/** By ticket; the outbox renews its own time whenever it repeats a payment. @type {Map<string, number>} */
+const pendingSince = new Map();
 
 /** @type {(wallet: Wallet, body: import('../kindling/codec.js').Message, ...rest: Child[]) => HTMLElement} */
 function line(wallet, body, ...rest) {
@@ -36,32 +34,52 @@ function line(wallet, body, ...rest) {
   );
 }
 
-/** @type {(wallet: Wallet, entry: import('../kindling/outbox.js').Entry) => HTMLElement} */
+/**
+ * What an entry waits for, or why it has failed.
+ * @type {(wallet: Wallet, entry: Entry) => string}
+ */
+function progress({failure, validators, client, stored}, {ticket, state, code, sentMillis = Date.now()}) {
+  if (state === 'unproven') return t('unproven');
+  if (state === 'refused' || state === 'expired') {
+    return `${t(state === 'refused' ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
+  }
+  const forValidators = t(validators > 1 ? 'waitsForComputers' : 'waitsForComputer');
+  if (hasCode(failure, 'unreachable')) return t(navigator.onLine ? 'waitsForReach' : 'waitsForConnection');
+  if (hasCode(failure, 'stale', 'no-final-state')) return forValidators;
+  if (state === 'waiting') return t(failure ? 'waiting' : 'sending');
+  const since = pendingSince.get(ticket) ?? sentMillis;
+  pendingSince.set(ticket, since);
+  const isStalled = Date.now() > Math.max(since, stored.proven?.timeMillis ?? 0) + CONFIRMATION_MILLIS;
+  return client.charter.rules.voting && isStalled ? forValidators : t('confirming');
+}
+
+/** @type {(wallet: Wallet, entry: Entry) => HTMLElement} */
 function unsettled(wallet, entry) {
-  const waiting = !wallet.failure ? 'Sending' : isOffline(wallet.failure) && 'Waiting for a connection';
-  const state = (entry.state === 'waiting' && waiting) || STATES[entry.state];
+  // Another device may send a copied one.
+  const canCancel = !entry.id && !entry.isCopied && Boolean(wallet.failure);
   return line(
     wallet,
     {...transactionOf(entry).body, sender: fromHex(entry.sender)},
-    p(entry.reason ? `${state}: ${entry.reason}` : state, isOpen(entry) ? 'quiet' : 'bad'),
-    (!isOpen(entry) || (!entry.id && Boolean(wallet.failure))) &&
-      confirmation(isOpen(entry) ? 'Cancel' : 'Dismiss', () => wallet.outbox.hide(entry.ticket), '')
+    p(progress(wallet, entry), isOpen(entry) ? 'quiet' : 'bad'),
+    (!isOpen(entry) || canCancel) &&
+      confirmation(t(isOpen(entry) ? 'cancel' : 'dismiss'), () => wallet.outbox.hide(entry.ticket), '')
   );
 }
 
 /** @type {(wallet: Wallet) => {text: string, style: string}} */
 function status({failure, isFresh, stored: {proven, needsLink}, client}) {
   if (failure) {
-    const remedy = needsLink && !sentence(failure).includes('link') ? ' Ask a member for a new link, and open it.' : '';
-    const why = isOffline(failure)
-      ? 'No connection. Payments wait here until there is one.'
-      : sentence(failure) + remedy;
-    return {text: `${why}${proven ? ` This is the balance of ${when(proven.timeMillis)}.` : ''}`, style: 'bad'};
+    const sentences = [
+      sentence(failure),
+      hasCode(failure, 'unreachable', 'stale') ? t('paymentsWait') : needsLink && t('needsLink'),
+      proven && t('balanceOf', {time: when(proven.timeMillis)})
+    ];
+    return {text: sentences.filter(Boolean).join(' '), style: 'bad'};
   }
-  if (!isFresh || !proven) return {text: 'Checking…', style: 'quiet'};
+  if (!isFresh || !proven) return {text: t('checking'), style: 'quiet'};
   return client.charter.rules.voting
-    ? {text: `✓ Verified, as of ${when(proven.timeMillis)}`, style: 'good'}
-    : {text: 'By the word of a peer: without validators, nothing is final.', style: 'quiet'};
+    ? {text: t('verified', {time: when(proven.timeMillis)}), style: 'good'}
+    : {text: t('unverified'), style: 'quiet'};
 }
 
 /** @type {(wallet: Wallet, onSwitch: () => void) => import('./dom.js').Screen} */
@@ -71,26 +89,25 @@ export function homeScreen(wallet, onSwitch) {
   const state = h('p', {role: 'status'});
   const warning = h('div', {class: 'stack'});
   const lines = h('ul', {class: 'list'});
-  const empty = p('Nothing yet.', 'quiet');
-  const older = button('Show older', () => wallet.loadOlder());
-  const settled = wallet.client.charter.rules.voting ? 'Final' : 'In a block';
+  const empty = p(t('nothingYet'), 'quiet');
+  const older = button(t('showOlder'), () => wallet.loadOlder());
+  const settled = wallet.client.charter.rules.voting ? t('final') : t('recorded');
   let shown = '';
   const onChange = () => {
     const {proven, outbox, members} = wallet.stored;
     const {text, style} = status(wallet);
-    fill(owner, wallet.nameOf(wallet.address) || 'Your balance');
+    fill(owner, wallet.nameOf(wallet.address) || t('yourBalance'));
     if (state.textContent !== text) fill(state, text);
     fill(balance, proven ? wallet.amount(proven.units) : '…');
     state.className = style;
     const {history} = wallet;
     // Drawn anew only after a change, so that a keyboard or a screen reader keeps its place.
     const content = JSON.stringify([
-      outbox.map(entry => [entry.ticket, entry.state, entry.id, entry.isHidden]),
+      outbox.map(entry => [entry.ticket, progress(wallet, entry), entry.id, entry.isHidden, entry.isCopied]),
       history.map(each => each.id),
-      members.map(member => member.name),
+      members.map(member => [member.name, member.role, member.isMachine]),
       proven?.recoveryDue,
-      !wallet.failure,
-      isOffline(wallet.failure)
+      !wallet.failure
     ]);
     older.hidden = !wallet.older;
     if (content === shown) return;
@@ -124,11 +141,11 @@ export function homeScreen(wallet, onSwitch) {
       h(
         'div',
         {class: 'row'},
-        button('Pay', () => open(payScreen(wallet)), 'main'),
-        button('Receive', () => open(receiveScreen(wallet))),
-        button('More', () => open(moreScreen(wallet, onSwitch)))
+        button(t('pay'), () => open(payScreen(wallet)), 'main'),
+        button(t('receive'), () => open(receiveScreen(wallet))),
+        button(t('more'), () => open(moreScreen(wallet, onSwitch)))
       ),
-      h('h2', {}, 'History'),
+      h('h2', {}, t('history')),
       lines,
       empty,
       older

@@ -1,10 +1,15 @@
 // Starts the wallet, and follows the link with which it was opened.
-import {hex, parseLink} from '../kindling/index.js';
-import {changed, h, open, restart, sentence} from './dom.js';
+import {hex, linkText, parseLink} from '../kindling/index.js';
+import {takeOver} from './creation.js';
+import {changed, h, open, restart} from './dom.js';
+import {isCode} from './handover.js';
 import {homeScreen} from './home.js';
+import {language, t} from './language.js';
 import {migrate} from './migration.js';
 import {setHome} from './navigation.js';
+import {lastingOrigin, originFirst} from './origin.js';
 import {payScreen} from './pay.js';
+import {sentence} from './refusals.js';
 import {backUpScreen, elsewhereScreen, joinScreen, startScreen} from './start.js';
 import * as storage from './storage.js';
 import {Wallet} from './wallet.js';
@@ -21,7 +26,8 @@ function start(request) {
   wallet?.close();
   const [fingerprint] = storage.networks();
   const opened = (wallet = fingerprint ? new Wallet(fingerprint, update) : undefined);
-  if (!opened) return restart(startScreen(follow));
+  if (!opened)
+    return restart(startScreen(async text => (isCode(text) ? use(await takeOver(text)) : follow(text)), use));
   setHome(() => restart(homeScreen(opened, start)));
   if (opened.stored.isBackedUp) {
     opened.run();
@@ -57,7 +63,10 @@ async function follow(text) {
   const link = parseLink(text);
   const fingerprint = hex(link.fingerprint);
   const stored = storage.read(fingerprint);
-  if (!stored) return restart({...joinScreen(text, use), link: text});
+  if (!stored) {
+    const origin = await lastingOrigin(link.peers);
+    return origin ? location.replace(linkText(link, `${origin}/`)) : restart({...joinScreen(text, use), link: text});
+  }
   wallet?.close();
   const client = renewed(stored.client, link);
   await storage.update(fingerprint, now => {
@@ -74,13 +83,10 @@ async function follow(text) {
 function renewed(saved, link) {
   const electorate = hex(link.electorate ?? []);
   const isOther = link.slot > saved.trust.slot && electorate !== '';
-  const isWanted =
-    isOther &&
-    storage.read(saved.fingerprint)?.needsLink &&
-    confirm('Trust this link? Agree only if you got it from a member that you know.');
+  const isWanted = isOther && storage.read(saved.fingerprint)?.needsLink && confirm(t('trustLink'));
   return {
     ...saved,
-    peers: [...new Set([...saved.peers.slice(0, 12), ...link.peers])],
+    peers: [...new Set([...originFirst(saved.peers).slice(0, 12), ...link.peers])],
     trust: isWanted ? {electorate, slot: link.slot} : saved.trust
   };
 }
@@ -95,27 +101,19 @@ async function route() {
   } catch (error) {
     const notice = sentence(error);
     restart({
-      title: 'Kindling wallet',
+      title: t('appName'),
       link: href,
-      content: [h('p', {class: 'bad', role: 'alert'}, notice), h('a', {href: '.'}, 'Continue')]
+      content: [h('p', {class: 'bad', role: 'alert'}, notice), h('a', {href: '.'}, t('continue'))]
     });
   }
 }
 
-/** Lets the page open while its host is gone; browsers allow that only with HTTPS. */
-async function install() {
-  await navigator.serviceWorker.register('worker.js');
-  const loaded = performance
-    .getEntriesByType('resource')
-    .map(entry => entry.name)
-    .filter(url => !url.includes('/v1/'));
-  await (await caches.open('kindling-wallet')).addAll([...new Set([location.origin + location.pathname, ...loaded])]);
-}
-
+document.documentElement.lang = language;
 // An entry of the history with a state was made by this page, and its link was followed before.
 addEventListener('hashchange', () => location.hash && !history.state && route());
 addEventListener('online', () => wallet?.refresh());
 storage.onChange(update);
 document.addEventListener('visibilitychange', () => document.hidden || wallet?.refresh());
 route();
-if ('serviceWorker' in navigator) install().catch(() => undefined);
+// Lets the page open while its host is gone; browsers allow that only with HTTPS.
+navigator.serviceWorker?.register('worker.js').catch(() => undefined);

@@ -31,7 +31,7 @@ const withSignatures = (stored, earlier) =>
  * Can be repeated with the same record, or with a later one.
  * @type {(stored: Stored | undefined, earlier: Stored) => Stored}
  */
-function merged(stored, earlier) {
+export function merged(stored, earlier) {
   if (stored && stored.seed !== earlier.seed) return stored;
   const own = stored ?? {...earlier, outbox: []};
   const adopted = own.adopted ?? [];

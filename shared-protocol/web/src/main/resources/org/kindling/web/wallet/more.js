@@ -1,11 +1,13 @@
 // Everything besides paying and receiving.
-import {check, decode, fromBase64, linkOf, linkText} from '../kindling/index.js';
+import {decode, fromBase64, linkOf, linkText} from '../kindling/index.js';
 import {cosignScreen} from './cosign.js';
 import {checkScreen, notariseScreen} from './documents.js';
 import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
+import {t} from './language.js';
 import {accountScreen, recoveryScreen} from './recovery.js';
+import {demand} from './refusals.js';
 import {page, shared} from './sharing.js';
-import {wordList} from './start.js';
+import {codeButton, wordList} from './start.js';
 import * as storage from './storage.js';
 import {treasurerScreen} from './treasurer.js';
 
@@ -15,50 +17,63 @@ import {treasurerScreen} from './treasurer.js';
 /** @type {(wallet: Wallet, onSwitch: () => void) => Screen} */
 export function moreScreen(wallet, onSwitch) {
   const words = {
-    title: 'Your 24 words',
-    content: [p('They control your money. Show them to no one.'), wordList(wallet.stored.words)]
+    title: t('yourWords'),
+    content: [p(t('wordsAreSecret')), wordList(wallet.stored.words)]
+  };
+  /** @param {string} fingerprint */
+  const use = fingerprint => {
+    storage.use(fingerprint);
+    onSwitch();
   };
   const others = storage
     .networks()
     .filter(other => other !== wallet.fingerprint)
     .map(other => {
       const {name} = decode('Charter', fromBase64(storage.read(other)?.client.charter ?? '')).rules;
-      return button(`Switch to ${name}`, () => {
-        storage.use(other);
-        onSwitch();
-      });
+      return button(t('switchTo', {name}), () => use(other));
     });
   return {
-    title: 'More',
+    title: t('more'),
     content: [
-      wallet.isAdmin && button('Treasurer', async () => open(await treasurerScreen(wallet)), 'main'),
-      button('Notarise a file', () => open(notariseScreen(wallet))),
-      button('Check a proof', () => open(checkScreen(wallet.fingerprint))),
-      button('Co-sign', () => open(cosignScreen(wallet))),
-      h('h2', {}, 'This wallet'),
-      button('Show my 24 words', () => open(words)),
+      wallet.isAdmin && button(t('treasurer'), async () => open(await treasurerScreen(wallet)), 'main'),
+      button(t('notariseFile'), () => open(notariseScreen(wallet))),
+      button(t('checkProof'), () => open(checkScreen(wallet.fingerprint))),
+      button(t('cosign'), () => open(cosignScreen(wallet))),
+      h('h2', {}, t('thisWallet')),
+      button(t('showWords'), () => open(words)),
+      button(t('move'), () => open(moveScreen(wallet, use))),
       wallet.hasSecondRules &&
         wallet.client.charter.rules.membership &&
-        button('If you lose your words', async () => open(await recoveryScreen(wallet))),
-      wallet.hasSecondRules && button('Another account', () => open(accountScreen(wallet, onSwitch))),
-      button('This network', () => open(networkScreen(wallet))),
+        button(t('lostWords'), async () => open(await recoveryScreen(wallet))),
+      wallet.hasSecondRules && button(t('otherAccount'), () => open(accountScreen(wallet, onSwitch))),
+      button(t('thisNetwork'), () => open(networkScreen(wallet))),
       ...others,
-      button('Remove from this device', () => open(forgetScreen(wallet, onSwitch)))
+      button(t('forget'), () => open(forgetScreen(wallet, onSwitch)))
     ]
   };
 }
 
+/** @type {(wallet: Wallet, onTaken: (fingerprint: string) => void) => Screen} */
+function moveScreen(wallet, onTaken) {
+  const show = async () => {
+    const code = shared(await wallet.handOver(), t('moveCode'), {isSecret: true});
+    open({title: t('move'), content: [p(t('moveSecret'), 'bad'), code]});
+  };
+  return {title: t('move'), content: [p(t('moveHow')), button(t('showCode'), show, 'main'), codeButton(onTaken)]};
+}
+
 /** @type {(wallet: Wallet) => Screen} */
-const networkScreen = ({client, fingerprint}) => ({
-  title: 'This network',
+const networkScreen = ({client, fingerprint, validators}) => ({
+  title: t('thisNetwork'),
   content: [
+    validators > 0 && p(t(validators > 1 ? 'dependsOnSeveral' : 'dependsOnOne', {count: validators})),
+    p(t('serviceWorker' in navigator ? 'pageKept' : 'pageNotKept', {host: location.host})),
     facts([
-      ['Name', client.charter.rules.name],
-      ['Fingerprint', fingerprint],
-      ['Peers, the one in use first', client.save().peers.join(', ')]
+      [t('name'), client.charter.rules.name],
+      [t('fingerprint'), fingerprint],
+      [t('computers'), client.save().peers.join(', ')]
     ]),
-    p(`This page trusts ${location.host}, from which it was loaded. It trusts no peer.`, 'quiet'),
-    shared(linkText(linkOf(client), page()), 'Link for your other device, with your 24 words')
+    shared(linkText(linkOf(client), page()), t('networkLink'))
   ]
 });
 
@@ -66,20 +81,13 @@ const networkScreen = ({client, fingerprint}) => ({
 function forgetScreen(wallet, onSwitch) {
   const last = h('input', {...VERBATIM, required: ''});
   const forget = async () => {
-    check(
-      wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`),
-      'bad-words',
-      'That is not the last word.'
-    );
+    demand(wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`), t('notLastWord'));
     wallet.close();
     await storage.forget(wallet.fingerprint);
     onSwitch();
   };
   return {
-    title: 'Remove from this device',
-    content: [
-      p('Only your 24 words and a link of the network bring it back. Payments that still wait are lost.'),
-      form('Remove', forget, field('The last word on your paper', last))
-    ]
+    title: t('forget'),
+    content: [p(t('forgetWarning')), form(t('remove'), forget, field(t('lastWord'), last))]
   };
 }

@@ -1,7 +1,6 @@
 // Paying by name, address or request, with a confirmation.
 import {
-  amountNumber,
-  check,
+  ROLES,
   checkedReference,
   decode,
   fromBase64,
@@ -9,15 +8,18 @@ import {
   hex,
   isOpen,
   missingSignatures,
-  parseAmount,
+  payees,
   recipient,
   requestText,
-  signed,
+  searchMembers,
+  signedAsync,
   transactionOf
 } from '../kindling/index.js';
 import {deed} from './deeds.js';
-import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p, when} from './dom.js';
+import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p} from './dom.js';
+import {t, typedAmount, when} from './language.js';
 import {goHome} from './navigation.js';
+import {demand} from './refusals.js';
 import {scanner, shared} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -35,29 +37,32 @@ export function payScreen(wallet, request) {
   const amount = h('input', {inputmode: 'decimal', autocomplete: 'off', required: ''});
   const reference = h('input', {autocomplete: 'off'});
   const suggestions = h('div', {class: 'row chips'});
+  const more = p(t('moreNames'), 'quiet');
   let isRequested = false;
+  /** The payee of a request, and the text that stands for it in the field. */
+  let requested = {address: '', shown: ''};
+  /** @param {string} address */
+  const showPayee = address => {
+    requested = {address, shown: (to.value = wallet.nameOf(address) || address)};
+  };
   /** @param {string} text */
   const take = text => {
     const fields = new URLSearchParams(text.slice(text.indexOf('#') + 1));
-    check(fields.has('pay'), 'bad-request', 'This is no request for a payment.');
-    check(
-      wallet.fingerprint.startsWith(fields.get('network') ?? '-'),
-      'other-network',
-      'This request is for another network.'
-    );
+    demand(fields.has('pay'), t('noRequest'));
+    demand(wallet.fingerprint.startsWith(fields.get('network') ?? '-'), t('otherNetwork'));
     isRequested = fields.has('units');
-    to.value = fields.get('pay') ?? '';
-    amount.value = /^\d{1,15}$/.test(fields.get('units') ?? '') ? amountNumber(unit, Number(fields.get('units'))) : '';
+    showPayee(fields.get('pay') ?? '');
+    amount.value = /^\d{1,15}$/.test(fields.get('units') ?? '') ? typedAmount(unit, Number(fields.get('units'))) : '';
     reference.value = fields.get('for') ?? '';
   };
   let shown = '';
   const suggest = () => {
-    const names = [
-      ...new Set(wallet.stored.members.filter(member => member.address !== wallet.address).map(member => member.name))
-    ]
-      .filter(name => name && name !== to.value && name.toLowerCase().includes(to.value.trim().toLowerCase()))
-      .sort()
-      .slice(0, SUGGESTIONS_MAX);
+    // The names may arrive after the request.
+    if (to.value && to.value === requested.address) showPayee(requested.address);
+    const others = payees(wallet.members).filter(member => member.address !== wallet.address);
+    const found = [...new Set(searchMembers(others, to.value).map(member => member.name))];
+    const names = found.filter(name => name !== to.value).slice(0, SUGGESTIONS_MAX);
+    more.hidden = found.length <= SUGGESTIONS_MAX;
     if (shown === names.join('\n')) return;
     shown = names.join('\n');
     fill(
@@ -65,6 +70,7 @@ export function payScreen(wallet, request) {
       ...names.map(name =>
         button(name, () => {
           to.value = name;
+          requested = {address: '', shown: ''};
           suggest();
           amount.focus();
         })
@@ -76,10 +82,14 @@ export function payScreen(wallet, request) {
   const review = async () => {
     if (to.value.includes('#pay=')) take(to.value);
     await loaded;
-    const address = recipient(wallet.client, wallet.stored.members, to.value.trim());
-    const units = parseAmount(unit, amount.value);
-    check(units > 0, 'bad-amount', 'The amount must be above zero.');
-    check(units <= available(wallet), 'balance-too-low', `You have only ${wallet.amount(available(wallet))}.`);
+    const address = recipient(
+      wallet.client,
+      wallet.stored.members,
+      to.value === requested.shown ? requested.address : to.value.trim()
+    );
+    const units = wallet.parseAmount(amount.value);
+    demand(units > 0, t('amountZero'));
+    demand(units <= available(wallet), t('haveOnly', {amount: wallet.amount(available(wallet))}));
     const text = wallet.hasSecondRules ? checkedReference(reference.value) : '';
     const transfer = {payments: [{to: wallet.client.parseAddress(address), amount: units}], reference: text};
     open(confirmScreen(wallet, {transfer}, isRequested));
@@ -90,17 +100,18 @@ export function payScreen(wallet, request) {
   });
   if (request) take(request);
   return {
-    title: 'Pay',
+    title: t('pay'),
     onChange: suggest,
     content: [
       scanner(take),
       form(
-        'Review',
+        t('review'),
         review,
-        field('To: a name, an address or a request', to),
+        field(t(wallet.client.charter.rules.membership ? 'payTo' : 'payToAddress'), to),
         suggestions,
-        field(unit.symbol ? `Amount in ${unit.symbol}` : 'Amount', amount),
-        wallet.hasSecondRules && field('Reference (optional; all members can read it)', reference)
+        more,
+        field(unit.symbol ? t('amountIn', {unit: unit.symbol}) : t('amount'), amount),
+        wallet.hasSecondRules && field(t('publicReference'), reference)
       )
     ]
   };
@@ -130,12 +141,12 @@ function repetition(wallet, {payments: [{to, amount}], reference}, isRequested) 
     transfer.payments.some((/** @type {Message} */ each) => hex(each.to) === hex(to) && each.amount === amount);
   const made = wallet.history.find(line => isSame(decode('Body', fromBase64(line.body))));
   if (made && (isRequested || reference || Date.now() - made.timeMillis < REPETITION_MILLIS)) {
-    return `You have paid this already, on ${when(made.timeMillis)}.`;
+    return t('paidOn', {time: when(made.timeMillis)});
   }
   const isOnItsWay = wallet.stored.outbox.some(
     entry => isOpen(entry) && isSame({...transactionOf(entry).body, sender: fromHex(entry.sender)})
   );
-  return isOnItsWay ? 'You have paid this already. That payment is on its way.' : undefined;
+  return isOnItsWay ? t('paidOnItsWay') : undefined;
 }
 
 /** @type {(wallet: Wallet, payload: Message, isRequested: boolean) => Screen} */
@@ -146,7 +157,12 @@ function confirmScreen(wallet, payload, isRequested) {
   } = payload.transfer;
   const address = wallet.client.addressText(to);
   const {feePerKibMin, membership} = wallet.client.charter.rules;
-  const isStranger = membership && !wallet.stored.members.some(member => member.address === address);
+  const member = wallet.memberAt(address);
+  const doubt = !member
+    ? membership && 'toStranger'
+    : member.role === ROLES.none
+      ? 'toFormer'
+      : member.isMachine && 'toMachine';
   const warning = h('p', {class: 'bad', role: 'alert'});
   const pay = confirmation('', () => sendOrPassOn(wallet, payload));
   // Another tab may pay the same while this screen is open.
@@ -154,22 +170,22 @@ function confirmScreen(wallet, payload, isRequested) {
     const text = repetition(wallet, payload.transfer, isRequested) ?? '';
     if (pay.hasAttribute('aria-disabled') || (pay.textContent && warning.textContent === text)) return;
     fill(warning, text);
-    fill(pay, `Pay ${wallet.amount(amount)}${text && ' again'}`);
+    fill(pay, t(text ? 'payAgain' : 'payAmount', {amount: wallet.amount(amount)}));
   };
   return {
-    title: 'Confirm',
+    title: t('confirm'),
     onChange,
     content: [
       p(wallet.amount(amount), 'amount'),
       facts([
-        ['To', wallet.nameOf(address)],
-        ['Address', address],
-        ['Reference', reference],
-        ['Fee', feePerKibMin > 0 && wallet.amount(feePerKibMin)]
+        [t('to'), member && wallet.label(to)],
+        [t('address'), !member?.isMachine && !wallet.isKnownByName(address) && address],
+        [t('reference'), reference],
+        [t('fee'), feePerKibMin > 0 && wallet.amount(feePerKibMin)]
       ]),
-      isStranger && p('This address belongs to no member that this wallet knows.', 'bad'),
+      doubt && p(t(doubt), 'bad'),
       warning,
-      p('A payment cannot be taken back.', 'quiet'),
+      p(t('irreversible'), 'quiet'),
       pay
     ]
   };
@@ -193,7 +209,7 @@ export async function sendOrPassOn(wallet, payload) {
  */
 export async function signAndPassOn(wallet, transaction) {
   const isComplete = transaction.approvals && missingSignatures(transaction) <= 0;
-  const next = isComplete ? transaction : signed(transaction, wallet.key);
+  const next = isComplete ? transaction : await signedAsync(transaction, wallet.key);
   if (missingSignatures(next) > 0) return open(passOnScreen(next));
   await wallet.outbox.addSigned(next);
   wallet.refresh();
@@ -202,13 +218,10 @@ export async function signAndPassOn(wallet, transaction) {
 
 /** @type {(transaction: Message) => Screen} */
 const passOnScreen = transaction => ({
-  title: 'More signatures needed',
+  title: t('signaturesNeeded'),
   content: [
-    p(
-      `Nothing is sent yet: ${missingSignatures(transaction)} more must sign. Give them this for “Co-sign” in their` +
-        ' wallets. It is void if the account sends something else first.'
-    ),
-    shared(requestText(transaction), 'Request to sign'),
-    button('Done', goHome)
+    p(t('passOn', {count: missingSignatures(transaction)})),
+    shared(requestText(transaction), t('requestToSign')),
+    button(t('done'), goHome)
   ]
 });

@@ -1,15 +1,41 @@
-// A request for a payment, as a QR code and a link.
-import {checkedReference, parseAmount} from '../kindling/index.js';
-import {facts, field, fill, form, h} from './dom.js';
+// A request for a payment, as a QR code and a link, and the payments that arrive while it is shown.
+import {checkedReference, decode, fromBase64} from '../kindling/index.js';
+import {deed} from './deeds.js';
+import {facts, field, fill, form, h, p} from './dom.js';
+import {t} from './language.js';
 import {page, shared} from './sharing.js';
 
-/** @type {(wallet: import('./wallet.js').Wallet) => import('./dom.js').Screen} */
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+
+const CLOCK_ERROR_MILLIS = 300_000;
+
+/** @type {(wallet: Wallet) => import('./dom.js').Screen} */
 export function receiveScreen(wallet) {
   const amount = h('input', {inputmode: 'decimal', autocomplete: 'off'});
   const reference = h('input', {autocomplete: 'off'});
   const request = h('div', {});
+  const arrivals = h('div', {class: 'stack', role: 'status'});
+  let asked = {units: 0, text: '', timeMillis: 0, earlier: new Set()};
+  let shown = '[]';
+  /** @param {ReturnType<typeof deed>} payment */
+  const card = ({title, units = 0, note}) => {
+    const isAsked = (!asked.units || units === asked.units) && (!asked.text || note === asked.text);
+    const heading = h('strong', {class: isAsked ? 'good' : 'bad'}, t(isAsked ? 'received' : 'receivedOther'));
+    return h('div', {class: 'card'}, heading, p(wallet.amount(units), 'amount'), p(title), note && p(note));
+  };
+  const onChange = () => {
+    // A payment of yesterday that is only loaded now must not pass for the one that is awaited.
+    const payments = wallet.history
+      .filter(line => !asked.earlier.has(line.id) && line.timeMillis > asked.timeMillis - CLOCK_ERROR_MILLIS)
+      .map(line => deed(wallet, decode('Body', fromBase64(line.body))))
+      .filter(({units = 0}) => units > 0);
+    if (JSON.stringify(payments) === shown) return;
+    shown = JSON.stringify(payments);
+    fill(arrivals, ...payments.map(card));
+    scrollTo(0, 0);
+  };
   const draw = () => {
-    const units = amount.value.trim() ? parseAmount(wallet.client.unit, amount.value) : 0;
+    const units = amount.value.trim() ? wallet.parseAmount(amount.value) : 0;
     const text = checkedReference(reference.value);
     const fields = new URLSearchParams({
       pay: wallet.address,
@@ -17,22 +43,22 @@ export function receiveScreen(wallet) {
       ...(units && {units: `${units}`}),
       ...(text && {for: text})
     });
-    fill(
-      request,
-      shared(`${page()}#${fields}`, units ? `Request for ${wallet.amount(units)}` : 'Request for any amount')
-    );
-    request.scrollIntoView({block: 'nearest'});
+    asked = {units, text, timeMillis: Date.now(), earlier: new Set(wallet.history.map(line => line.id))};
+    onChange();
+    const label = units ? t('requestFor', {amount: wallet.amount(units)}) : t('requestAny');
+    fill(request, shared(`${page()}#${fields}`, label));
+    scrollTo(0, 0);
   };
   draw();
+  const name = wallet.nameOf(wallet.address);
   return {
-    title: 'Receive',
+    title: t('receive'),
+    onChange,
     content: [
+      arrivals,
       request,
-      facts([
-        ['Your name', wallet.nameOf(wallet.address)],
-        ['Your address', wallet.address]
-      ]),
-      form('Ask for this amount', draw, field('Amount', amount), wallet.hasSecondRules && field('Reference', reference))
+      form(t('askAmount'), draw, field(t('amount'), amount), wallet.hasSecondRules && field(t('reference'), reference)),
+      name ? p(t('payByName', {name}), 'quiet') : facts([[t('yourAddress'), wallet.address]])
     ]
   };
 }

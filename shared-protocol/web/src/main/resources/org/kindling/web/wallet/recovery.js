@@ -1,7 +1,9 @@
 // Recovery by the administrators, and signing for another account.
-import {accountIn, addressOf, check, entries, fromHex, hex, recipient} from '../kindling/index.js';
-import {VERBATIM, button, choice, confirmation, facts, field, form, h, p, when} from './dom.js';
+import {accountIn, addressOf, entries, fromHex, hex, recipient} from '../kindling/index.js';
+import {VERBATIM, button, choice, confirmation, facts, field, form, h, p} from './dom.js';
+import {t, when} from './language.js';
 import {signAndPassOn} from './pay.js';
+import {demand} from './refusals.js';
 import {shared} from './sharing.js';
 import * as storage from './storage.js';
 
@@ -33,12 +35,8 @@ export function recoveryWarning(wallet) {
   return due <= Date.now()
     ? []
     : [
-        h(
-          'p',
-          {class: 'bad', role: 'alert'},
-          `The administrators are giving this account to a new key, on ${when(due)}.`
-        ),
-        button('I did not ask for that: stop it', async () => setRecovery(wallet, await recoveryMillis(wallet)))
+        h('p', {class: 'bad', role: 'alert'}, t('recoveryRuns', {time: when(due)})),
+        button(t('stopRecovery'), async () => setRecovery(wallet, await recoveryMillis(wallet)))
       ];
 }
 
@@ -46,20 +44,17 @@ export function recoveryWarning(wallet) {
 export async function recoveryScreen(wallet) {
   const present = (await recoveryMillis(wallet)) / DAY_MILLIS;
   const days = choice([
-    [7, 'After 7 days'],
-    [30, 'After 30 days'],
-    [0, 'Never']
+    [7, t('afterDays', {days: 7})],
+    [30, t('afterDays', {days: 30})],
+    [0, t('never')]
   ]);
   return {
-    title: 'If you lose your words',
+    title: t('lostWords'),
     content: [
-      p(
-        'You can let the administrators give your account to a new key. This wallet then shows a warning, and you can' +
-          ' stop them until the time is over.'
-      ),
-      facts([['Now', present ? `They can, after ${present} days.` : 'They cannot.']]),
-      field('Allow a recovery', days),
-      confirmation('Save', () => setRecovery(wallet, Number(days.value) * DAY_MILLIS))
+      p(t('recoveryHow')),
+      facts([[t('now'), present ? t('theyCan', {days: present}) : t('theyCannot')]]),
+      field(t('allowRecovery'), days),
+      confirmation(t('save'), () => setRecovery(wallet, Number(days.value) * DAY_MILLIS))
     ]
   };
 }
@@ -77,24 +72,20 @@ export function accountScreen(wallet, onSwitch) {
     const address = recipient(wallet.client, wallet.stored.members, input.value.trim());
     const {keys} = await wallet.client.ask(peer => peer.json(`/v1/accounts/${address}`));
     const signers = [...(keys?.signers ?? []), ...(keys?.recovery?.signers ?? [])];
-    check(
+    demand(
       signers.includes(hex(wallet.key.publicKey)) &&
         wallet.client.addressText(addressOf(fromHex(keys.firstKey))) === address,
-      'wrong-signers',
-      'Your key does not sign for that account yet.'
+      t('notSignerYet')
     );
     await use(keys.firstKey);
   };
   return {
-    title: 'Another account',
+    title: t('otherAccount'),
     content: [
-      wallet.stored.account && button('Return to my own account', () => use(undefined)),
-      p(
-        'To sign for a shared account, or to get back one whose words are lost, give your key to the treasurer. It is' +
-          ' no secret. Then open the account here.'
-      ),
-      form('Open', find, field('Name or address of the account', input)),
-      shared(hex(wallet.key.publicKey), 'Your key')
+      wallet.stored.account && button(t('ownAccount'), () => use(undefined)),
+      p(t('otherAccountHow')),
+      form(t('open'), find, field(t('accountName'), input)),
+      shared(hex(wallet.key.publicKey), t('yourKey'))
     ]
   };
 }

@@ -1,6 +1,7 @@
 // Passing texts and files to other people: QR codes, the clipboard, downloads.
-import {check} from '../kindling/index.js';
-import {button, field, h} from './dom.js';
+import {button, folded, h} from './dom.js';
+import {t} from './language.js';
+import {demand} from './refusals.js';
 
 const QR_CHARACTERS_MAX = 1_500;
 const platform = /** @type {any} */ (globalThis);
@@ -10,30 +11,38 @@ export const page = () => location.origin + location.pathname;
 
 /** @type {(text: string, label: string) => HTMLCanvasElement} */
 function qr(text, label) {
-  const canvas = h('canvas', {role: 'img', 'aria-label': `QR code: ${label}`});
+  const canvas = h('canvas', {role: 'img', 'aria-label': t('qrCode', {label})});
   platform.QrCreator.render({text, ecLevel: 'L', radius: 0, fill: '#000', background: '#fff', size: 900}, canvas);
   return canvas;
 }
 
 /**
- * A text as a QR code, and to copy or send.
- * @type {(text: string, label: string) => HTMLElement}
+ * A text as a QR code, and to copy or, unless it is secret, to send.
+ * @type {(text: string, label: string, options?: {isSecret?: boolean}) => HTMLElement}
  */
-export function shared(text, label) {
-  const box = h('textarea', {readonly: '', rows: '2', class: 'code'}, text);
-  const copy = button('Copy', async () => {
-    box.select();
-    // Over plain HTTP there is no clipboard API.
-    await (navigator.clipboard?.writeText(text) ?? document.execCommand('copy'));
-    copy.textContent = 'Copied';
+export function shared(text, label, {isSecret} = {}) {
+  const box = h('textarea', {readonly: '', rows: '3', class: 'code', 'aria-label': label}, text);
+  const asText = folded(t('asText'), box);
+  const copy = button(t('copy'), async () => {
+    if (navigator.clipboard) {
+      await navigator.clipboard.writeText(text);
+    } else {
+      // Over plain HTTP there is no clipboard API, and only what is shown can be selected.
+      asText.open = true;
+      box.select();
+      document.execCommand('copy');
+    }
+    copy.textContent = t('copied');
   });
-  const send = 'share' in navigator && button('Send…', () => navigator.share({text}).catch(() => undefined));
+  const send =
+    !isSecret && 'share' in navigator && button(t('share'), () => navigator.share({text}).catch(() => undefined));
   return h(
     'div',
     {class: 'stack'},
+    h('strong', {}, label),
     text.length <= QR_CHARACTERS_MAX && qr(text, label),
-    field(label, box),
-    h('div', {class: 'row'}, copy, send)
+    h('div', {class: 'row'}, copy, send),
+    asText
   );
 }
 
@@ -43,7 +52,7 @@ export function shared(text, label) {
  */
 export const scanner = onText =>
   'BarcodeDetector' in platform &&
-  button('Scan a code', async () => {
+  button(t('scan'), async () => {
     const input = h('input', {type: 'file', accept: 'image/*', capture: 'environment'});
     await new Promise(resolve => {
       ['change', 'cancel'].forEach(name => input.addEventListener(name, resolve));
@@ -53,7 +62,7 @@ export const scanner = onText =>
     const [found] = await new platform.BarcodeDetector({formats: ['qr_code']}).detect(
       await createImageBitmap(input.files[0])
     );
-    check(found, 'no-code', 'The photo shows no QR code. Try again, closer.');
+    demand(found, t('noQrCode'));
     await onText(found.rawValue);
   });
 

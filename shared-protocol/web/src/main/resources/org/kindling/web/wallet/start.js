@@ -1,112 +1,106 @@
 // Before there is a wallet: the link, new or old words, and their backup.
-import {Client, check, hex, keyOfWords, newWords, parseLink, parseWords, shownName} from '../kindling/index.js';
+import {newWords, parseLink, parseWords, shownName} from '../kindling/index.js';
+import {createWithLink, restoreHere, takeOver} from './creation.js';
 import {checkScreen} from './documents.js';
 import {VERBATIM, button, field, form, h, open, p} from './dom.js';
-import {migrate} from './migration.js';
+import {t} from './language.js';
+import {demand} from './refusals.js';
 import {scanner, shared} from './sharing.js';
-import * as storage from './storage.js';
 
 /** @typedef {import('./dom.js').Screen} Screen */
+/** @typedef {(fingerprint: string) => void} OnDone */
 
-/** @type {(onText: (text: string) => unknown) => Screen} */
-export function startScreen(onText) {
+/** The web views of Android, those of iOS, which do not name Safari, and apps that add their name. */
+const IN_APP = /; wv\)|^(?!.*Safari\/).*(iPhone|iPad)|FBAN|FBAV|FB_IAB|Instagram|Line\/|MicroMessenger|Snapchat/;
+
+/** A page that is installed on an iPhone does not name Safari either. */
+const inAppWarning = () =>
+  IN_APP.test(navigator.userAgent) &&
+  !(/** @type {{standalone?: boolean}} */ (navigator).standalone) &&
+  h('p', {class: 'card bad', role: 'alert'}, t('inApp'));
+
+/** @type {(restore: (words: string) => Promise<string>, onDone: OnDone) => HTMLElement} */
+function restoreButton(restore, onDone) {
+  const typed = h('textarea', {...VERBATIM, rows: '6', required: ''});
+  const content = [
+    p(t('restoreTrust', {host: location.host}), 'quiet'),
+    form(t('restore'), async () => onDone(await restore(await parseWords(typed.value))), field(t('yourWords'), typed))
+  ];
+  return button(t('haveWords'), () => open({title: t('restoreTitle'), content}));
+}
+
+/** @param {OnDone} onDone */
+export function codeButton(onDone) {
+  const code = h('textarea', {...VERBATIM, rows: '4', required: ''});
+  /** @param {string} text */
+  const take = async text => onDone(await takeOver(text));
+  const content = [scanner(take), form(t('continue'), () => take(code.value), field(t('pasteCode'), code))];
+  return button(t('takeCode'), () => open({title: t('move'), content}));
+}
+
+/** @type {(onText: (text: string) => unknown, onDone: OnDone) => Screen} */
+export function startScreen(onText, onDone) {
   const link = h('textarea', {...VERBATIM, rows: '3', required: ''});
   return {
-    title: 'Kindling wallet',
+    title: t('appName'),
     content: [
-      p('To begin, open the link that your treasurer gave you, or scan its code with the camera.'),
+      inAppWarning(),
+      p(t('begin')),
       scanner(onText),
-      form('Continue', () => onText(link.value), field('Or paste the link here', link)),
-      button('Check a proof', () => open(checkScreen()))
+      form(t('continue'), () => onText(link.value), field(t('pasteLink'), link)),
+      restoreButton(restoreHere, onDone),
+      button(t('checkProof'), () => open(checkScreen()))
     ]
   };
 }
 
 /** @type {(request: string) => Screen} */
 export const elsewhereScreen = request => ({
-  title: 'Kindling wallet',
+  title: t('appName'),
   link: request,
-  content: [
-    p('This request is for a wallet that is not in this browser. Copy it, and paste it under “Pay” in yours.'),
-    shared(request, 'Request'),
-    h('a', {href: '.'}, 'Continue without it')
-  ]
+  content: [inAppWarning(), p(t('elsewhere')), shared(request, t('request')), h('a', {href: '.'}, t('continueWithout'))]
 });
 
-/** @type {(text: string, onDone: (fingerprint: string) => void) => Screen} */
+/** @type {(text: string, onDone: OnDone) => Screen} */
 export function joinScreen(text, onDone) {
-  const link = parseLink(text);
-  const fingerprint = hex(link.fingerprint);
-  /** @type {(words: string, isBackedUp: boolean) => Promise<void>} */
-  const create = async (words, isBackedUp) => {
-    const key = await keyOfWords(words);
-    const client = await Client.connect(text, {key, patienceMillis: 3_000});
-    const created = {
-      words,
-      isBackedUp,
-      seed: key.seed(),
-      client: client.save(),
-      invitation: link.invitation && text,
-      outbox: [],
-      history: [],
-      members: [],
-      invitations: []
-    };
-    // Another tab may have been faster, and its words may be written down already.
-    await migrate();
-    await storage.update(fingerprint, stored => stored ?? created);
-    navigator.storage?.persist?.();
-    onDone(fingerprint);
-  };
-  const typed = h('textarea', {...VERBATIM, rows: '6', required: ''});
-  const restore = form(
-    'Restore',
-    async () => create(await parseWords(typed.value), true),
-    field('Your 24 words', typed)
-  );
+  const {invitation} = parseLink(text);
+  const create = async () => onDone(await createWithLink(text, await newWords(), false));
   return {
-    title: link.invitation?.name ? `Welcome, ${shownName(link.invitation.name)}` : 'Welcome',
+    title: invitation?.name ? t('welcomeName', {name: shownName(invitation.name)}) : t('welcome'),
     content: [
-      p(
-        `${link.invitation ? 'You are invited. ' : ''}This page becomes your wallet: you see your balance, pay and` +
-          ' get paid. There is no password, and your key never leaves this device.'
-      ),
-      button(link.invitation ? 'Join' : 'Create a wallet', async () => create(await newWords(), false), 'main'),
-      button('I already have 24 words', () => open({title: 'Restore a wallet', content: [restore]}))
+      inAppWarning(),
+      p(`${invitation ? `${t('invited')} ` : ''}${t('introduction')}`),
+      button(t(invitation ? 'join' : 'create'), create, 'main'),
+      restoreButton(words => createWithLink(text, words, true), onDone),
+      codeButton(onDone)
     ]
   };
 }
 
 /** @param {string} words */
-export const wordList = words => h('ol', {class: 'card words'}, ...words.split(' ').map(word => h('li', {}, word)));
+export const wordList = words =>
+  h('ol', {class: 'card words', lang: 'en', translate: 'no'}, ...words.split(' ').map(word => h('li', {}, word)));
 
 /** @type {(words: string, onDone: () => unknown) => Screen} */
 export function backUpScreen(words, onDone) {
   const [first, second] = crypto.getRandomValues(new Uint8Array(2));
-  const asked = [first % 12, 12 + (second % 12)].map(index => ({
-    index,
+  const asked = [1 + (first % 12), 13 + (second % 12)].map(position => ({
+    position,
     input: h('input', {...VERBATIM, required: ''})
   }));
   const confirm = () => {
-    for (const {index, input} of asked) {
-      check(
-        input.value.trim().toLowerCase() === words.split(' ')[index],
-        'bad-words',
-        `Word ${index + 1} is another one. Go back, and compare your paper.`
-      );
+    for (const {position, input} of asked) {
+      demand(input.value.trim().toLowerCase() === words.split(' ')[position - 1], t('wrongWord', {position}));
     }
     return onDone();
   };
-  const test = form('Confirm', confirm, ...asked.map(({index, input}) => field(`Word ${index + 1}`, input)));
+  const test = form(t('confirm'), confirm, ...asked.map(({position, input}) => field(t('word', {position}), input)));
   return {
-    title: 'Write down these words',
+    title: t('writeDown'),
     content: [
-      p(
-        'Browsers delete what pages store, sometimes after a week. Then only these words bring your' +
-          ' money back. Show them to no one.'
-      ),
+      p(t('whyWords')),
       wordList(words),
-      button('I have written them down', () => open({title: 'Check your paper', content: [test]}), 'main')
+      button(t('writtenDown'), () => open({title: t('checkPaper'), content: [test]}), 'main')
     ]
   };
 }

@@ -4,6 +4,7 @@ import {transact} from './database.js';
 /**
  * @typedef {object} Status the last that was proven
  * @property {number} units the balance
+ * @property {number} [nonce]
  * @property {number} timeMillis
  * @property {number} role of the wallet's own key
  * @property {boolean} hasSigners whether the account has ever changed its keys
@@ -21,11 +22,11 @@ import {transact} from './database.js';
  * @property {string} [account] the first key of another account for which this wallet signs
  * @property {Status} [proven]
  * @property {boolean} [needsLink] whether the trusted validators no longer lead to the present ones
- * @property {import('../kindling/outbox.js').Entry[]} outbox
+ * @property {import('./handover.js').Entry[]} outbox
  * @property {{id: string, cursor: string, timeMillis: number, body: string}[]} history proven, newest first
- * @property {import('../kindling/members.js').Member[]} members proven
+ * @property {import('../kindling/members.js').Member[]} members proven; also former ones
  * @property {string[]} invitations links that this administrator has made
- * @property {string[]} [adopted] the tickets that were taken over from an earlier page
+ * @property {string[]} [adopted] the tickets that were taken over from an earlier page, or that were in a code
  */
 
 const CURRENT = 'kindling-wallet-in-use';

@@ -5,21 +5,24 @@ import {
   ROLES,
   accountIn,
   amountNumber,
-  check,
   csv,
   entries,
   fromHex,
   invite,
-  isSameName,
+  isSimilarName,
   linkText,
+  namesake,
   parseLink,
   shownName,
   storedName
 } from '../kindling/index.js';
 import {decisionScreen} from './decisions.js';
 import {ROLE_WORDS} from './deeds.js';
-import {button, choice, facts, field, fill, form, h, open, p, when} from './dom.js';
+import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
+import {t, when} from './language.js';
 import {goHome} from './navigation.js';
+import {isAtLocalName} from './origin.js';
+import {demand} from './refusals.js';
 import {download, page, shared} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -29,6 +32,9 @@ import {download, page, shared} from './sharing.js';
 
 const VALID_MILLIS = 7 * 86_400_000;
 const TIME_MIN = 1e12;
+const LINK_PEERS_MAX = 4;
+/** The export is the same in every language. */
+const CSV_ROLES = ['', 'member', 'validator', 'administrator'];
 
 /** @param {string} text */
 const invitationKey = text => new Key(parseLink(text).invitation.seed).publicKey;
@@ -51,28 +57,28 @@ async function dropSpent(wallet) {
 export async function treasurerScreen(wallet) {
   await Promise.all([wallet.loadMembers(), dropSpent(wallet)]);
   const members = h('ul', {class: 'list'});
+  const machines = h('ul', {class: 'list'});
   const invitations = h('div', {class: 'stack'});
+  /** @param {Member} member */
+  const row = member =>
+    h(
+      'li',
+      {},
+      h('strong', {}, wallet.label(wallet.client.parseAddress(member.address))),
+      h('span', {}, wallet.amount(member.balance)),
+      button(`${ROLE_WORDS[member.role]} ›`, () => open(memberScreen(wallet, member)), 'plain')
+    );
   let shown = '';
   const onChange = () => {
     const {stored} = wallet;
     const content = JSON.stringify([stored.members, stored.invitations]);
     if (content === shown) return;
     shown = content;
-    fill(
-      members,
-      ...stored.members.map(member =>
-        h(
-          'li',
-          {},
-          h('strong', {}, wallet.label(wallet.client.parseAddress(member.address))),
-          h('span', {}, wallet.amount(member.balance)),
-          button(`${ROLE_WORDS[member.role]} ›`, () => open(memberScreen(wallet, member)), 'plain')
-        )
-      )
-    );
+    fill(members, ...wallet.members.filter(member => !member.isMachine).map(row));
+    fill(machines, ...wallet.members.filter(member => member.isMachine).map(row));
     fill(
       invitations,
-      !stored.invitations.length && p('None was made on this device.', 'quiet'),
+      !stored.invitations.length && p(t('noInvitations'), 'quiet'),
       ...stored.invitations.map(text => button(titleOf(text), () => open(invitationScreen(wallet, text))))
     );
   };
@@ -82,39 +88,40 @@ export async function treasurerScreen(wallet) {
       '\ufeff' +
         csv([
           ['name', 'role', 'balance', 'address'],
-          ...wallet.stored.members.map(member => [
+          ...wallet.members.map(member => [
             member.name,
-            ROLE_WORDS[member.role],
+            CSV_ROLES[member.role],
             amountNumber(wallet.client.unit, member.balance),
             member.address
           ])
         ])
     );
   return {
-    title: 'Treasurer',
+    title: t('treasurer'),
     onChange,
     content: [
       h(
         'div',
         {class: 'row'},
-        button('Invite', () => open(inviteScreen(wallet)), 'main'),
-        button('Export', save)
+        button(t('invite'), () => open(inviteScreen(wallet)), 'main'),
+        button(t('export'), save)
       ),
-      h('h2', {}, 'Open invitations'),
+      h('h2', {}, t('openInvitations')),
       invitations,
-      h('h2', {}, 'Members'),
-      members
+      h('h2', {}, t('members')),
+      members,
+      folded(t('machines'), machines)
     ]
   };
 }
 
 /** @type {(wallet: Wallet, name: string, key?: string) => void} */
-const checkUnused = (wallet, name, key) =>
-  check(
-    !name.trim() || !wallet.stored.members.some(member => member.key !== key && isSameName(member.name, name)),
-    'name-taken',
-    'Another member has this name. Add a surname or an initial.'
-  );
+function checkUnused(wallet, name, key) {
+  if (!name.trim()) return;
+  demand(!namesake(wallet.members, name, key), t('nameTaken'));
+  const invited = wallet.stored.invitations.map(text => shownName(parseLink(text).invitation.name));
+  demand(!invited.some(other => isSimilarName(other, name)), t('nameInvited'));
+}
 
 /** @type {(wallet: Wallet, member: Member) => Screen} */
 function memberScreen(wallet, {key, name, role, address, balance}) {
@@ -127,16 +134,16 @@ function memberScreen(wallet, {key, name, role, address, balance}) {
   /** @param {number} next */
   const decide = async next => open(await decisionScreen(wallet, {member: fromHex(key), role: next}));
   return {
-    title: name || 'Member',
+    title: wallet.label(wallet.client.parseAddress(address)),
     content: [
       facts([
-        ['Balance', wallet.amount(balance)],
-        ['Role', ROLE_WORDS[role]],
-        ['Address', address]
+        [t('balance'), wallet.amount(balance)],
+        [t('role'), ROLE_WORDS[role]],
+        [t('address'), !wallet.isKnownByName(address) && address]
       ]),
-      wallet.hasSecondRules && form('Rename', rename, field('Name', input)),
-      role === ROLES.member && button('Make administrator', () => decide(ROLES.admin)),
-      button('Remove', () => decide(ROLES.none))
+      wallet.hasSecondRules && form(t('rename'), rename, field(t('name'), input)),
+      role === ROLES.member && button(t('makeAdmin'), () => decide(ROLES.admin)),
+      button(t('remove'), () => decide(ROLES.none))
     ]
   };
 }
@@ -145,28 +152,31 @@ function memberScreen(wallet, {key, name, role, address, balance}) {
 function inviteScreen(wallet) {
   const name = h('input', {autocomplete: 'off'});
   const uses = choice([
-    [1, 'One person'],
-    [10, 'Up to 10, to be named later'],
-    [100, 'Up to 100, to be named later']
+    [1, t('onePerson')],
+    [10, t('upTo', {count: 10})],
+    [100, t('upTo', {count: 100})]
   ]);
   const create = async () => {
     checkUnused(wallet, name.value);
-    check(uses.value === '1' || !name.value.trim(), 'bad-name', 'An invitation for several has no name.');
+    demand(uses.value === '1' || !name.value.trim(), t('severalNoName'));
     const terms = {name: name.value, role: ROLES.member, uses: Number(uses.value), validMillis: VALID_MILLIS};
-    const text = linkText(await invite(wallet.client, wallet.key, terms), page());
+    const link = await invite(wallet.client, wallet.key, terms);
+    // Not every phone resolves the name, so the link begins with the present address, as that of a command.
+    const own = isAtLocalName() && (await wallet.client.ask(peer => peer.json('/v1/wallets')));
+    const text = own ? linkText({...link, peers: own.urls.slice(0, LINK_PEERS_MAX)}) : linkText(link, page());
     await wallet.store(({invitations}) => ({invitations: [...invitations, text]}));
     open(invitationScreen(wallet, text));
   };
   return {
-    title: 'Invite',
-    content: [form('Create the invitation', create, field('Name', name), field('Admits', uses))]
+    title: t('invite'),
+    content: [form(t('createInvitation'), create, field(t('name'), name), field(t('admits'), uses))]
   };
 }
 
 /** @param {string} text */
 function titleOf(text) {
   const {name, uses} = parseLink(text).invitation;
-  return `For ${shownName(name) || (uses > 1 ? `${uses} people` : 'one person')}`;
+  return name ? t('forName', {name: shownName(name)}) : t(uses > 1 ? 'forPeople' : 'forOne', {count: uses});
 }
 
 /** @type {(wallet: Wallet, text: string) => Screen} */
@@ -176,9 +186,9 @@ function invitationScreen(wallet, text) {
   return {
     title: titleOf(text),
     content: [
-      p(`It works for any holder${last >= TIME_MIN ? ` until ${when(last)}` : ''}. Treat it as a password.`),
-      shared(text, 'Invitation'),
-      button('Withdraw', withdraw)
+      p(last >= TIME_MIN ? t('anyHolderUntil', {time: when(last)}) : t('anyHolder')),
+      shared(text, t('invitation')),
+      button(t('withdraw'), withdraw)
     ]
   };
 }

@@ -2,26 +2,33 @@
 import {
   Client,
   Key,
-  KindlingError,
   Outbox,
   ROLES,
   accountIn,
   addressOf,
-  amountText,
   base64,
-  check,
   compareCursors,
   credentialOf,
+  decode,
   encode,
   entries,
+  fromBase64,
   fromHex,
   hex,
   isOpen,
+  linkOf,
+  linkText,
   listMembers,
+  namesake,
+  parseAmount,
   parseLink,
   transactionOf
 } from '../kindling/index.js';
+import {codeOf, isLive, keptPinned, pinned} from './handover.js';
+import {shownAmount, t, typedAmount} from './language.js';
 import {migrate} from './migration.js';
+import {originFirst} from './origin.js';
+import {Refusal, demand, hasCode} from './refusals.js';
 import * as storage from './storage.js';
 import {whileChosen} from './tabs.js';
 
@@ -64,17 +71,20 @@ export class Wallet {
     /** The first key of the account that is shown. */
     this.account = account ? fromHex(account) : this.key.publicKey;
     const credential = invitation ? credentialOf(parseLink(invitation), this.key.publicKey) : undefined;
-    this.client = new Client(client, {key: this.key, account: this.account, credential, patienceMillis: 0});
+    this.client = new Client(
+      {...client, peers: originFirst(client.peers)},
+      {key: this.key, account: this.account, credential, patienceMillis: 0}
+    );
     this.address = this.client.addressText(addressOf(this.account));
     this.outbox = new Outbox(this.client, this.key, {
       read: () => this.stored.outbox,
-      update: change => this.store(({outbox}) => ({outbox: change(outbox)}))
+      update: change => this.store(({outbox}) => ({outbox: keptPinned(change(outbox))}))
     });
   }
 
   get stored() {
     const stored = storage.read(this.fingerprint);
-    check(stored, 'forgotten', 'This wallet was removed from this browser.');
+    demand(stored, t('forgotten'));
     return stored;
   }
 
@@ -102,26 +112,88 @@ export class Wallet {
   /** @param {(stored: storage.Stored) => Partial<storage.Stored>} change runs within a transaction */
   async store(change) {
     await storage.update(this.fingerprint, stored => {
-      check(stored && this.matches(stored) && !this.#stop.signal.aborted, 'closed', 'This wallet is closed.');
+      demand(stored && this.matches(stored) && !this.#stop.signal.aborted, t('closed'));
       return {...stored, ...change(stored)};
     });
     this.#onChange();
   }
 
+  /** How many machines confirm payments; 0 if that is not known. */
+  get validators() {
+    return Object.keys(this.stored.client.trust.weights ?? {}).length;
+  }
+
+  /** Without former ones. */
+  get members() {
+    return this.stored.members.filter(member => member.role !== ROLES.none);
+  }
+
   /** @param {number} units */
   amount(units) {
-    return amountText(this.client.unit, units);
+    return shownAmount(this.client.unit, units);
+  }
+
+  /** @param {string} text */
+  parseAmount(text) {
+    const {unit} = this.client;
+    try {
+      return parseAmount(unit, text);
+    } catch (error) {
+      if (!hasCode(error, 'bad-amount')) throw error;
+      const {decimals} = unit;
+      const example = decimals ? typedAmount({...unit, decimals: 1}, 12505) : '1250';
+      throw new Refusal(t(decimals ? 'amountDecimal' : 'amountWhole', {example, decimals}));
+    }
+  }
+
+  /** A present or former member. @param {string} address */
+  memberAt(address) {
+    return this.stored.members.find(member => member.address === address);
   }
 
   /** The proven name of an address; empty if there is none. @param {string} address */
   nameOf(address) {
-    return this.stored.members.find(member => member.address === address)?.name ?? '';
+    return this.memberAt(address)?.name ?? '';
+  }
+
+  /** Whether the name of an address tells it from all others. @param {string} address */
+  isKnownByName(address) {
+    const member = this.memberAt(address);
+    return Boolean(member?.name) && !namesake(this.members, this.nameOf(address), member?.key);
   }
 
   /** @param {Uint8Array} address */
   label(address) {
     const text = this.client.addressText(address);
-    return this.nameOf(text) || `${text.slice(0, 9)}…${text.slice(-6)}`;
+    const member = this.memberAt(text);
+    if (!this.client.charter.rules.membership) return `${text.slice(0, 9)}…${text.slice(-6)}`;
+    if (member?.isMachine) return t('machine', {name: member.name || text.slice(-4)});
+    if (!member?.name) return t('unnamed', {tail: text.slice(-4)});
+    return member.role === ROLES.none ? t('former', {name: member.name}) : member.name;
+  }
+
+  /** The code with which this wallet moves. It needs no connection, and the wallet goes on working here. */
+  async handOver() {
+    await this.store(({outbox, history, proven, adopted = []}) => {
+      // A payment enters the history before the next proof of the account.
+      const sent = history.map(line => decode('Body', fromBase64(line.body)));
+      /** @param {string} sender */
+      const finalNonce = sender =>
+        Math.max(
+          (this.isOwn(fromHex(sender)) && proven?.nonce) || 0,
+          ...sent.filter(body => hex(body.sender) === sender).map(body => body.nonce + 1)
+        );
+      const tickets = outbox.map(entry => entry.ticket);
+      return {outbox: pinned(outbox, finalNonce), adopted: [...new Set([...adopted, ...tickets])]};
+    });
+    const {words, invitation, account, outbox} = this.stored;
+    return codeOf({
+      words,
+      link: (invitation ?? linkText(linkOf(this.client))).replace(/^[^#]*/, ''),
+      account,
+      outbox: outbox.filter(entry => entry.isCopied && isLive(entry)),
+      timeMillis: Date.now()
+    });
   }
 
   /** @param {Message} payload @param {Uint8Array} [sender] */
@@ -137,7 +209,7 @@ export class Wallet {
   }
 
   async loadMembers() {
-    const members = await listMembers(this.client, this.stored.members);
+    const members = await listMembers(this.client, this.stored.members, {former: true});
     await this.store(() => ({members}));
     this.#membersMillis = Date.now();
   }
@@ -162,7 +234,7 @@ export class Wallet {
         await this.#synchronise();
       } catch (error) {
         this.failure = error;
-        if (error instanceof KindlingError && NEEDS_LINK.includes(error.code)) {
+        if (hasCode(error, ...NEEDS_LINK)) {
           await this.store(() => ({needsLink: true})).catch(() => undefined);
         }
       }
@@ -224,6 +296,7 @@ export class Wallet {
     const status = accountIn(proven, role).nonce;
     const latest = {
       units: accountIn(proven, address).balance,
+      nonce: accountIn(proven, address).nonce,
       timeMillis: proven.timeMillis,
       role: status % 4,
       hasSigners: accountIn(proven, changes).nonce > 0,

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.kindling.api.SessionRoutes;
 import org.kindling.api.wallet.ChallengeAnswer;
 import org.kindling.api.wallet.SessionAnswer;
@@ -162,8 +163,11 @@ final class WalletSessions {
                     : Optional.of(MembershipCodec.credential(
                             Base64.getDecoder().decode(request.credential().get())));
             SignatureRule rule = SignatureRule.best();
-            Hash digest = new SignIn(fingerprint, reached, request.challenge(), request.account()).digest();
-            if (!rule.accepts(request.signer(), digest, new Signature(Bytes.fromHex(request.signature())))
+            Signature signature = new Signature(Bytes.fromHex(request.signature()));
+            // A wallet that is restored from its words alone does not know the fingerprint yet.
+            if (Stream.of(fingerprint, Hash.ZERO)
+                            .map(network -> new SignIn(network, reached, request.challenge(), request.account()))
+                            .noneMatch(signIn -> rule.accepts(request.signer(), signIn.digest(), signature))
                     || !credential
                             .map(used -> used.isTrulySigned(request.signer(), rule))
                             .orElse(true)) {

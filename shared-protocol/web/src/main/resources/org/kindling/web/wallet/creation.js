@@ -1,0 +1,89 @@
+// The ways in which a wallet comes into this browser: with a link, with the words alone, or with a code.
+import {Client, fromHex, keyOfWords, linkText, parseLink} from '../kindling/index.js';
+import {Peer} from '../kindling/peers.js';
+import {parseCode} from './handover.js';
+import {t} from './language.js';
+import {merged, migrate} from './migration.js';
+import {originFirst} from './origin.js';
+import {Refusal, demand, hasCode} from './refusals.js';
+import * as storage from './storage.js';
+
+const PATIENCE_MILLIS = 3_000;
+/** Signs in without knowing the network; see docs/protocol/proofs.md. */
+const ANY_NETWORK = '0'.repeat(64);
+
+/** @type {(text: string, words: string, isBackedUp: boolean, account?: string) => Promise<storage.Stored>} */
+async function connected(text, words, isBackedUp, account) {
+  const link = parseLink(text);
+  const key = await keyOfWords(words);
+  const ordered = linkText({...link, peers: originFirst(link.peers)});
+  const client = await Client.connect(ordered, {
+    key,
+    account: account ? fromHex(account) : undefined,
+    patienceMillis: PATIENCE_MILLIS
+  });
+  return {
+    words,
+    isBackedUp,
+    seed: key.seed(),
+    client: client.save(),
+    account,
+    invitation: link.invitation && text,
+    outbox: [],
+    history: [],
+    members: [],
+    invitations: []
+  };
+}
+
+/** @type {(fingerprint: string, change: (stored?: storage.Stored) => storage.Stored) => Promise<string>} */
+async function keep(fingerprint, change) {
+  await migrate();
+  await storage.update(fingerprint, change);
+  navigator.storage?.persist?.();
+  return fingerprint;
+}
+
+/** @type {(text: string) => string} */
+function withOrigin(text) {
+  const link = parseLink(text);
+  return linkText({...link, peers: [...new Set([location.origin, ...link.peers])]});
+}
+
+/**
+ * @param {string} link
+ * @param {string} words
+ * @param {boolean} isBackedUp
+ * @returns {Promise<string>} the fingerprint
+ */
+export async function createWithLink(link, words, isBackedUp) {
+  const created = await connected(link, words, isBackedUp);
+  // Another tab may have been faster, and its words may be written down already.
+  return keep(created.client.fingerprint, stored => stored ?? created);
+}
+
+/** Takes the network from the host of this page, which is trusted for the code anyway. @param {string} words */
+export async function restoreHere(words) {
+  const host = new Peer(location.origin, {fingerprint: ANY_NETWORK, key: await keyOfWords(words)});
+  const {link} = await host.json('/v1/wallets').catch(error => {
+    if (hasCode(error, 'not-a-member')) throw new Refusal(t('restoreStranger'));
+    if (hasCode(error, 'unreachable') || error.status === 404) return {};
+    throw error;
+  });
+  demand(link, t('restoreNeedsLink', {host: location.host}));
+  const restored = await connected(withOrigin(link), words, true);
+  return keep(restored.client.fingerprint, stored => {
+    demand(!stored || stored.seed === restored.seed, t('otherWallet'));
+    return stored ?? restored;
+  });
+}
+
+/** Can be repeated, also in a browser that has the wallet already. @param {string} code */
+export async function takeOver(code) {
+  const {words, link, account, outbox} = parseCode(code);
+  const moved = {...(await connected(withOrigin(link), words, true, account)), outbox};
+  return keep(moved.client.fingerprint, stored => {
+    demand(!stored || stored.seed === moved.seed, t('otherWallet'));
+    return merged(stored, moved);
+  });
+}

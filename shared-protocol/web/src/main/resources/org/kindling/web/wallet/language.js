@@ -1,0 +1,44 @@
+// Texts, amounts and times in the language and the formats that the browser asks for.
+import {amountNumber} from '../kindling/index.js';
+import de from './texts/de.js';
+import en from './texts/en.js';
+import es from './texts/es.js';
+import fr from './texts/fr.js';
+
+/** @typedef {keyof typeof en} TextName */
+/** @typedef {import('../kindling/text.js').Unit} Unit */
+
+/** @type {Record<string, typeof en>} */
+export const TEXTS = {en, de, fr, es};
+
+/** A browser may name a locale of its system that is no language tag. */
+const wanted = (globalThis.navigator?.languages ?? []).map(tag => /^[a-z]{2,3}(-[A-Z]{2}\b)?/.exec(tag)?.[0] ?? 'en');
+
+export const language = wanted.map(tag => tag.split('-')[0]).find(code => code in TEXTS) ?? 'en';
+
+/** Numbers and dates follow the first choice, also if there are no texts for it. */
+const locale = `${wanted[0] ?? 'en'}-u-nu-latn`;
+const numbers = new Intl.NumberFormat(locale);
+const point = numbers.formatToParts(0.5).find(part => part.type === 'decimal')?.value ?? '.';
+
+/** @type {(name: TextName, values?: Record<string, string | number>) => string} */
+export const t = (name, values = {}) => TEXTS[language][name].replace(/\{(\w+)}/g, (_, key) => String(values[key]));
+
+/**
+ * Groups only the whole part, which a double holds exactly.
+ * @type {(unit: Unit, units: number) => string}
+ */
+export function shownAmount(unit, units) {
+  const [whole, fraction] = amountNumber(unit, units).split('.');
+  return `${numbers.format(Number(whole))}${fraction ? point + fraction : ''} ${unit.symbol}`.trim();
+}
+
+/**
+ * An amount for a field. A comma before three digits would be refused as ambiguous.
+ * @type {(unit: Unit, units: number) => string}
+ */
+export const typedAmount = (unit, units) => amountNumber(unit, units).replace('.', unit.decimals === 3 ? '.' : point);
+
+/** @param {number} millis */
+export const when = millis =>
+  new Date(millis).toLocaleString(locale, {dateStyle: 'medium', timeStyle: 'short'}).replace(/\p{Cf}/gu, '');

@@ -1,0 +1,88 @@
+// Failures as sentences for a member. Those of the ledger, a peer or the package are chosen by their code.
+import {KindlingError} from '../kindling/index.js';
+import {t} from './language.js';
+
+/** The codes that each text explains. @type {{[name in import('./language.js').TextName]?: string}} */
+export const CODES = {
+  unreachable: 'unreachable',
+  stale: 'stale no-final-state no-certificate',
+  busy: 'busy too-fast too-slow too-many-connections too-many-readers too-many-unsettled mempool-full undecided',
+  catchingUp: 'syncing indexing history-missing incomplete ledger-behind inheritance-open',
+  outOfOrder: 'stopped paused isolated storage-failed block-damaged our-mistake untrusted-proxy session challenge',
+  misdirected: 'misdirected',
+  forged: 'forged',
+  untrusted: 'untrusted',
+  oldProof: 'unproven-administrator',
+  trustExpired: 'expired',
+  otherNetwork: 'other-network transaction-of-another-network',
+  unreadable: 'unreadable not-canonical too-many-items too-large',
+  badLink: 'bad-link no-invitation',
+  badRequest: 'bad-request',
+  badWords: 'bad-words',
+  badAmount: 'bad-amount amount-overflow out-of-range',
+  badAddress: 'bad-address',
+  badName: 'bad-name',
+  badReference: 'bad-reference',
+  unknownMember: 'unknown-member',
+  ambiguousMember: 'ambiguous-member',
+  toFormer: 'former-member',
+  notMember: 'not-a-member no-key',
+  alreadyMember: 'already-a-member',
+  invitationUsed: 'invitation-used-up',
+  invitationOver: 'invitation-expired invitation-withdrawn',
+  balanceTooLow: 'balance-too-low',
+  feeTooLow: 'fee-too-low',
+  quotaUsed: 'quota-used-up',
+  wrongClock: 'transaction-expired transaction-expires-too-late',
+  earlierWaits: 'conflicting-transaction replaced-too-often nonce-gap nonce-too-far too-many-pending',
+  displaced: 'displaced nonce-used',
+  sentElsewhere: 'sent-elsewhere',
+  wrongSigners: 'wrong-signers several-signers',
+  badSignature: 'transaction-forged faulty-signature',
+  notInRules: 'rules-too-old membership-unknown no-finality not-private not-inherited not-awaited bad-uses',
+  recoveryNotChosen: 'recovery-not-chosen',
+  approvalsMissing: 'approvals-missing',
+  changedSince: 'member-changed-since keys-changed-since',
+  decisionWaits: 'already-waiting decision-waits decision-contradicted',
+  adminsTooFew: 'admins-too-few',
+  noticeNeeded: 'notice-needed',
+  notLinked: 'not-linked',
+  notSynced: 'not-synced',
+  anotherKey: 'carries-another-key',
+  lastValidator: 'last-validator',
+  tooFewRunning: 'too-few-running',
+  carriesValidator: 'carries-validator'
+};
+
+/** A failure whose message is in the member's language already. */
+export class Refusal extends Error {}
+
+/**
+ * @param {unknown} holds
+ * @param {string} message
+ * @returns {asserts holds}
+ */
+export function demand(holds, message) {
+  if (!holds) throw new Refusal(message);
+}
+
+/** @type {(error: unknown, ...codes: string[]) => boolean} */
+export const hasCode = (error, ...codes) => error instanceof KindlingError && codes.includes(error.code);
+
+/** @param {string} code */
+export function sentenceOf(code) {
+  const [name] = Object.entries(CODES).find(([, codes]) => codes.split(' ').includes(code)) ?? ['unknownRefusal'];
+  return t(/** @type {import('./language.js').TextName} */ (name), {code: code.slice(0, 40)});
+}
+
+/** @param {unknown} error */
+export function sentence(error) {
+  if (error instanceof Refusal) return error.message;
+  if (!(error instanceof KindlingError))
+    return t('failed', {reason: error instanceof Error ? error.message : `${error}`});
+  if (error.code === 'unreachable' && globalThis.navigator?.onLine === false) return t('offline');
+  const {values = {}} = error;
+  if (error.code === 'bad-words' && 'count' in values) return t('wordCount', values);
+  if (error.code === 'bad-words' && 'position' in values) return t('unknownWord', values);
+  return sentenceOf(error.code);
+}

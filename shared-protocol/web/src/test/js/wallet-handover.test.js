@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {Outbox, addressOf, isOpen, transactionOf} from 'kindling-client';
+import {codeOf, keptPinned, parseCode, pinned} from '../../main/resources/org/kindling/web/wallet/handover.js';
+import {key, seeded, seeds} from '../support/ledger.js';
+import {Network} from '../support/network.js';
+
+const ANNA = key(1);
+const SHOP = addressOf(key(2).publicKey);
+const FAULTS = ['down', 'lost-answer', 'swallows', 'withholds', 'lags'];
+const RESEND_MILLIS = 11_000;
+
+const payment = reference => ({transfer: {payments: [{to: SHOP, amount: 100}], reference}});
+const made = network => network.ledger.final.map(({body}) => body.transfer.reference);
+const code = outbox => codeOf({words: 'some words', link: '#join=', outbox, timeMillis: Date.now()});
+
+/** An outbox with a store like that of the page. */
+function device(network, entries = []) {
+  const store = {read: () => entries, write: next => (entries = keptPinned(next))};
+  const handOver = () => code((entries = pinned(entries, () => network.ledger.nonceOf(ANNA.publicKey))));
+  return {outbox: new Outbox(network.client(ANNA), ANNA, store), read: store.read, handOver};
+}
+
+for (const seed of seeds(6, 200)) {
+  test(`copies of a wallet make a payment once, or all say that it was not made (${seed})`, async context => {
+    const below = seeded(seed);
+    const network = new Network(context);
+    const old = device(network);
+    const references = ['dues', 'cake', 'coffee'];
+    for (const reference of references) {
+      old.outbox.add(payment(reference));
+      if (below(3) === 0) await old.outbox.flush();
+    }
+    const text = old.handOver();
+    const devices = [old];
+    const hasRival = seed % 2 === 0;
+
+    network.faultOf = () => FAULTS[below(5 * FAULTS.length)];
+    const laptop = device(network);
+    for (let step = 0; step < 12; step++) {
+      if (step % 5 === 0) devices.push(device(network, parseCode(text).outbox));
+      if (hasRival && step % 4 === 0) laptop.outbox.add(payment(`other ${step}`));
+      await [laptop, ...devices][below(devices.length + 1)].outbox.flush().catch(() => undefined);
+      if (below(2)) network.produce({choose: below, millis: RESEND_MILLIS});
+    }
+    network.faultOf = () => undefined;
+    for (let round = 0; round < 8; round++) {
+      for (const {outbox} of [...devices, laptop]) await outbox.flush();
+      network.produce({choose: below, millis: RESEND_MILLIS});
+    }
+
+    for (const reference of references) {
+      const times = made(network).filter(each => each === reference).length;
+      const left = devices.flatMap(each =>
+        each.read().filter(entry => transactionOf(entry).body.transfer.reference === reference)
+      );
+      assert.ok(times === 1 || (times === 0 && hasRival), `${reference} was made ${times} times`);
+      assert.equal(left.length, times ? 0 : devices.length, `what the devices show of ${reference}`);
+      assert.ok(!left.some(isOpen));
+    }
+  });
+}
+
+test('a code survives wrapping, and one that is cut or changed anywhere is refused', () => {
+  const below = seeded(1);
+  const text = code([]);
+  const start = text.indexOf(':') + 1;
+
+  assert.equal(parseCode(`Here:\n${text.replace(/.{30}/g, '$&\n')}\nBye`).words, 'some words');
+  for (let i = 0; i < 300; i++) {
+    const at = start + below(text.length - start - 1);
+    const other = String.fromCharCode(65 + below(26));
+    for (const damaged of [text.slice(0, at), text.slice(0, at) + other + text.slice(at + 1)]) {
+      if (damaged !== text) assert.throws(() => parseCode(damaged), /cut or changed/);
+    }
+  }
+});
+
+test('a code with a payment that has no fixed nonce is refused, and so is one of yesterday', context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('dues'));
+
+  assert.throws(() => parseCode(code(phone.read())), /cut or changed/);
+  const text = phone.handOver();
+  assert.equal(parseCode(text).outbox.length, 1);
+  network.produce({millis: 86_400_000});
+  assert.throws(() => parseCode(text), /more than a day old/);
+});

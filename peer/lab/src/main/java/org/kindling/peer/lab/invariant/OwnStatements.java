@@ -13,6 +13,7 @@ import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.model.PeerPlan;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
@@ -22,6 +23,8 @@ import org.kindling.protocol.ledger.Vote;
 
 /** What one peer has stated in its own name since its last start, and which part of it is synced to disk. */
 final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
+    private static final int RECEIVED_KEPT = 256;
+
     private final NodeId node;
     private final PeerPlan plan;
     private final LabDisk disk;
@@ -33,6 +36,9 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     private final Set<Vote> votesReceived = new HashSet<>();
 
     private final Set<Hash> unsyncedTransactions = new HashSet<>();
+    /** The same order may be given at two peers, and arrive from the first just before it is submitted here. */
+    private final Set<Hash> transactionsReceived = BoundedMap.set(RECEIVED_KEPT);
+
     private long sequenceOnDisk;
     private LastSigned signedOnDisk;
 
@@ -50,13 +56,16 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     // ------------------------------------------------------------------ state
 
     void submitted(Transaction transaction) {
-        unsyncedTransactions.add(transaction.id());
+        if (!transactionsReceived.contains(transaction.id())) {
+            unsyncedTransactions.add(transaction.id());
+        }
     }
 
     /** Another peer has sent these too, so that they may be relayed like any other transaction. */
     void received(List<Transaction> transactions) {
-        if (!unsyncedTransactions.isEmpty()) {
-            transactions.forEach(transaction -> unsyncedTransactions.remove(transaction.id()));
+        for (Transaction transaction : transactions) {
+            unsyncedTransactions.remove(transaction.id());
+            transactionsReceived.add(transaction.id());
         }
     }
 

@@ -106,6 +106,17 @@ final class InvariantsTest {
     }
 
     @Test
+    void aTransactionThatArrivedBeforeItsSubmissionMayBeRelayed() {
+        Invariant invariant = persistBeforeSend();
+        Message.Transactions message = new Message.Transactions(List.of(PAYMENT));
+
+        after(invariant, new Event.MessageReceived(LINK, message, 100));
+
+        assertThat(after(invariant, new Event.Submitted(new Token(1), PAYMENT), send(message)))
+                .isEmpty();
+    }
+
+    @Test
     void anOwnBlockIsSentOnlyOnceItIsOnDisk() {
         Action shown = send(new Message.CompactBlock(OWN_BLOCK.header(), List.of(), BlockVotes.NONE));
         Action hinted = send(new Message.GetHeaders(List.of(OWN_BLOCK.id())));

@@ -38,7 +38,7 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
             return Optional.empty();
         }
         Optional<SigningKeyFile> recorded = SigningKeyFile.in(options.directory());
-        Optional<AbsentKey> absent = find(recorded, options, view);
+        Optional<AbsentKey> absent = find(options, view);
         SigningKeyFile present = new SigningKeyFile(
                 view.ownValidator().key(), options.production().wallet().map(Path::toString));
         if (absent.isEmpty() && !recorded.equals(Optional.of(present))) {
@@ -51,7 +51,9 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
         return absent;
     }
 
-    private static Optional<AbsentKey> find(Optional<SigningKeyFile> recorded, PeerOptions options, PeerView view) {
+    /** As {@link #atStart}, but records nothing. */
+    static Optional<AbsentKey> find(PeerOptions options, PeerView view) {
+        Optional<SigningKeyFile> recorded = SigningKeyFile.in(options.directory());
         PeerView.OwnValidator own = view.ownValidator();
         if (own.signed().equals(LastSigned.NOTHING) || isCounted(own.key(), view)) {
             return Optional.empty();

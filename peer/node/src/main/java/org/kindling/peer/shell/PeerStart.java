@@ -201,11 +201,14 @@ record PeerStart(Facilities facilities, PeerOptions options) {
 
     private Restored restored(OpenDirectory openDirectory, Endpoint bound, boolean isPunching, Instant now)
             throws IOException {
-        RecoveredState recovered = recoveredState(openDirectory);
+        RecoveredState recovered = recoveredState(openDirectory, false);
         Peer core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
         if (hasSignaturesOfAnotherKey(recovered, core.view(), openDirectory)) {
-            BackupMark.in(options.directory()).write();
-            recovered = recoveredState(openDirectory);
+            // A start with the wrong key file must not hinder the next one with the key that the ledger counts.
+            if (AbsentKey.find(options, core.view()).isEmpty()) {
+                BackupMark.in(options.directory()).write();
+            }
+            recovered = recoveredState(openDirectory, true);
             core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
         }
         long stored = highestViable(recovered.headers(), core.view());
@@ -276,12 +279,15 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         return absent;
     }
 
-    /** Whether the directory has last signed with another key than this validator, and so knows nothing about it. */
+    /**
+     * Whether the directory has last signed with another key than this validator, and so knows nothing about it. The
+     * blocks that appoint the key may still be missing.
+     */
     private boolean hasSignaturesOfAnotherKey(RecoveredState recovered, PeerView view, OpenDirectory openDirectory)
             throws IOException {
         PublicKey key = view.ownValidator().key();
         return options.production().validator().isPresent()
-                && view.presence(key).isValidator()
+                && (view.presence(key).isValidator() || !isKnownAsUnused())
                 && !recovered.lastSigned().equals(LastSigned.NOTHING)
                 && SigningKeyFile.in(options.directory())
                         .filter(last -> !last.key().equals(key))
@@ -292,13 +298,13 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                         .isEmpty();
     }
 
-    private RecoveredState recoveredState(OpenDirectory openDirectory) throws IOException {
+    private RecoveredState recoveredState(OpenDirectory openDirectory, boolean isOfAnotherKey) throws IOException {
         RecoveredState recovered = openDirectory.store().recoveredState();
 
         LastSigned known = recovered.lastSigned();
         Optional<SignerFile> ahead = signerRecord()
                 .filter(record -> record.isAheadOf(openDirectory.spec().id(), openDirectory.node(), known));
-        boolean isBackup = BackupMark.in(options.directory()).isValid(known);
+        boolean isBackup = BackupMark.in(options.directory()).isValid(known) || isOfAnotherKey;
         if (options.production().isTakingOver()) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
             return recovered.with(known.withoutTwin(), isComplete ? Signatures.ON_DISK : Signatures.ABANDONED);

@@ -26,7 +26,9 @@ import org.kindling.protocol.ledger.Slot;
  *       supermajority. Rationale: whatever was justified before, one of those who voted took part in it, and the blocks
  *       below its vote contain it;
  *   <li>and a checkpoint later than the start is justified, which is later than every source signed before, or eight
- *       checkpoints have passed, in which other peers have sent the earlier votes of this key.
+ *       checkpoints have passed, in which other peers have sent the earlier votes of this key;
+ *   <li>and no source that it is known to have signed is later than the justified checkpoint. Otherwise blocks are
+ *       missing here, and perhaps everywhere.
  * </ul>
  *
  * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
@@ -154,7 +156,7 @@ public final class SigningHistory {
         if (witnessed.equals(Slot.GENESIS) && isWitnessed()) {
             witnessed = now;
         }
-        isComplete = isSettled(now)
+        isComplete = isSettled(now) && !lacksSource(known)
                 || isUnused(known) && hasPassed(SETTLED_CHECKPOINTS, calm, now)
                 || signatures == Signatures.ABANDONED && hasPassed(SETTLED_CHECKPOINTS, calm, now);
         return isComplete;
@@ -211,6 +213,11 @@ public final class SigningHistory {
         return !witnessed.equals(Slot.GENESIS) && hasPassed(checkpoints, witnessed, now);
     }
 
+    /** Whether the key has voted from a later checkpoint than this peer can justify, so that it has no vote to give. */
+    private boolean lacksSource(LastSigned known) {
+        return known.source().isAfter(finality.source().slot());
+    }
+
     /** Whether nothing shows that the key has ever signed. */
     private boolean isUnused(LastSigned known) {
         return signatures.isWithoutKnownLoss() && known.equals(LastSigned.NOTHING) && !mayStartSecondHistory();
@@ -237,7 +244,9 @@ public final class SigningHistory {
         if (needsLink()) {
             return HistoryWait.LINK;
         }
-        boolean isTimed = signatures == Signatures.ABANDONED || !witnessed.equals(Slot.GENESIS) || isUnused(known);
+        boolean isTimed = signatures == Signatures.ABANDONED
+                || !witnessed.equals(Slot.GENESIS) && !lacksSource(known)
+                || isUnused(known);
         if (isTimed) {
             return HistoryWait.OWN_VOTES;
         }

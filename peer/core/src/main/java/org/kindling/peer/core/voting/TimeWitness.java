@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.rules.Rest;
@@ -41,7 +41,7 @@ public final class TimeWitness {
     private final Rest rest;
     private final Sessions sessions;
     private final Mempool mempool;
-    private final boolean mayBeFirstStart;
+    private final Signatures signatures;
     private final Set<Hash> submitted = BoundedMap.set(TRANSACTIONS_MAX);
     private long trustedMillis;
     private boolean isMissing;
@@ -51,9 +51,8 @@ public final class TimeWitness {
 
     private boolean isRefusedByTracker;
 
-    public TimeWitness(
-            Chain chain, Rest rest, Sessions sessions, Mempool mempool, RecoveredState.Signatures signatures) {
-        this.mayBeFirstStart = signatures.isWithoutKnownLoss();
+    public TimeWitness(Chain chain, Rest rest, Sessions sessions, Mempool mempool, Signatures signatures) {
+        this.signatures = signatures;
         this.chain = chain;
         this.rest = rest;
         this.sessions = sessions;
@@ -67,11 +66,13 @@ public final class TimeWitness {
 
     /** Called after each event. A time that is trusted stays so while it advances without a gap. */
     public void wake(long nowMillis) {
-
         RuleSet rules = rest.active().rules();
         long gapMax = rules.rests() ? rules.idleMillis() + GAP_MILLIS : LENIENT_GAP_MILLIS;
-        if (chain.height().isGenesis() && mayBeFirstStart) {
+        if (chain.height().isGenesis() && signatures == Signatures.ON_DISK) {
             return;
+        }
+        if (chain.height().isGenesis() && signatures == Signatures.UNKNOWN) {
+            gapMax = Math.max(gapMax, SigningHistory.FOUNDING_MILLIS);
         }
         isMissing = gapMillis(nowMillis) > gapMax && !isWitnessed();
         if (!isMissing) {

@@ -62,6 +62,19 @@ final class TimeWitnessTest {
     }
 
     @Test
+    void aConfirmedFirstStartSaysNothingAboutTheDate() {
+        PeerFixture ahead =
+                running(PeerFixture.inNewNetwork(spec(1)).restarted(YEAR, RecoveredState.Signatures.UNKNOWN));
+
+        ahead.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
+        assertThat(signedWithin(20, ahead)).isEmpty();
+        assertThat(advice(ahead)).contains(Remedy.Kind.CONFIRM_CLOCK);
+
+        confirm(ahead, OptionalLong.of(ahead.now));
+        assertThat(signedWithin(20, ahead)).isNotEmpty();
+    }
+
+    @Test
     void aLinkFromBeforeAJumpOfTheClockIsNoWitness() {
         before.linked(1);
 

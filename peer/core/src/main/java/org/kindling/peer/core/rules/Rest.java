@@ -3,6 +3,7 @@ package org.kindling.peer.core.rules;
 import java.util.function.BooleanSupplier;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.state.ActiveRules;
+import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -17,6 +18,9 @@ import org.kindling.protocol.ledger.Transaction;
  * rest is the same as an outage of all validators, from which it always recovers.
  */
 public final class Rest {
+    /** A rest counts from the newest block, but at the latest from so long after the final checkpoint. */
+    private static final long FINAL_AGE_CHECKPOINTS = 16;
+
     private final NetworkSpec spec;
     private final Chain chain;
     private final Mempool mempool;
@@ -107,10 +111,15 @@ public final class Rest {
         return isResting() ? end() : quiet.plus(1);
     }
 
+    /** The first block after a break may only carry old votes, and wallets refuse the old state that these make final. */
     private Slot end() {
-        return chain.votesInBlocks()
+        BranchFinality votes = chain.votesInBlocks();
+        Slot latestStart = votes.finalised()
                 .slot()
-                .plus(Math.max(1, active().rules().idleMillis() / spec.voting().slotMillis()));
+                .plus(FINAL_AGE_CHECKPOINTS * spec.voting().checkpointSlots());
+        Slot start = votes.slot().isAfter(latestStart) ? latestStart : votes.slot();
+        return start.plus(
+                Math.max(1, active().rules().idleMillis() / spec.voting().slotMillis()));
     }
 
     /** Ends the rest on this head, because a validator waits for new votes. */

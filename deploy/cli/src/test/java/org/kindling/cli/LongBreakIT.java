@@ -74,7 +74,7 @@ final class LongBreakIT {
     }
 
     @Test
-    void aCopiedKeyMakesItsFirstBlockOnlyAfterThePrintedCommand() throws Exception {
+    void aCopiedKeyMakesItsFirstBlockOnlyAfterThePrintedCommands() throws Exception {
         Files.copy(
                 directory.resolve("validator-1.wallet"),
                 directory.resolve("copy.wallet"),
@@ -83,6 +83,8 @@ final class LongBreakIT {
         try (Kindling peer = Kindling.start(
                 directory, "peer", "--network", ".", "--data", "me", "--validator", "copy.wallet", "--json")) {
             peer.ready();
+            assertThat(command("status").out()).contains("no block yet", "kindling confirm date");
+            command("confirm", "date", LocalDate.now(ZoneId.systemDefault()).toString());
             assertThat(command("status").out()).contains("no block yet", "kindling confirm first-start");
 
             assertThat(command("confirm", "first-start").out()).startsWith("confirmed");

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.kindling.cli.ClubFixture.succeed;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -279,7 +283,8 @@ final class WalletsIT {
             Patience.until("the validator waits", () -> awaitsTime(peer));
             WalletLink link = link(club, "me");
             PeerClient stranger = PeerClient.of(url.text());
-            PeerClient member = PeerClient.of(url.text(), signIn(stranger, link, url, founder.key()));
+            String token = signIn(stranger, link, url, founder.key());
+            PeerClient member = PeerClient.of(url.text(), token);
 
             assertStatus(401, () -> stranger.proof(PeerRoutes.PROOF.at()));
             member.call(PeerRoutes.PROOF.at().with("time", then.toEpochMilli()));
@@ -287,12 +292,29 @@ final class WalletsIT {
             assertThat(awaitsTime(peer))
                     .as("after a stranger and a clock that disagrees")
                     .isTrue();
+            member.call(PeerRoutes.PROOF.at().with("time", System.currentTimeMillis()));
+            assertThat(awaitsTime(peer)).as("after a wallet on its own machine").isTrue();
+            askFromAnotherMachine(url.text() + "/v1/proof?time=" + System.currentTimeMillis(), token);
+            Patience.until("the validator goes on", () -> !awaitsTime(peer));
             assertThat(VerifiedClient.connect(link, founder)
                             .account(founder.address())
                             .balance()
                             .units())
                     .isPositive();
         }
+    }
+
+    /** As a reverse proxy on the peer's machine passes it on. */
+    private static void askFromAnotherMachine(String url, String token) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Authorization", "Bearer " + token)
+                .header("X-Forwarded-For", "198.51.100.7")
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     private static boolean awaitsTime(RunningPeer peer) {

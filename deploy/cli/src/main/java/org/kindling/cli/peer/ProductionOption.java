@@ -140,7 +140,7 @@ public final class ProductionOption {
 
     private static String missingHistory(String signer, Path data) {
         return signer.equals(data.toAbsolutePath().toString())
-                ? "'" + data + "' was restored from a backup, and may not know all votes of this key"
+                ? "'" + data + "' is new or was restored from a backup, and may not know all votes of this key"
                 : "the peer in '" + signer + "' has voted with this key, and '" + data + "' does not know all of it";
     }
 

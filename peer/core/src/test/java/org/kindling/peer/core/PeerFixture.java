@@ -151,7 +151,7 @@ public final class PeerFixture {
         return restarted(laterMillis, RecoveredState.Signatures.ON_DISK);
     }
 
-    public PeerFixture restarted(long laterMillis, RecoveredState.Signatures signatures) {
+    public PeerFixture restarted(long laterMillis, RecoveredState.Signatures signatures, String... trackers) {
         Map<Hash, Block> blocks = new LinkedHashMap<>();
         Optional<LastFinal> last = Optional.empty();
         LastSigned signed = LastSigned.NOTHING;
@@ -180,7 +180,7 @@ public final class PeerFixture {
                 spec,
                 now + laterMillis,
                 List.of(new Endpoint("10.0.0.1", 7000)),
-                List.of(),
+                List.of(trackers),
                 recoveredState,
                 id -> Optional.ofNullable(blocks.get(id)));
         next.written.addAll(written);

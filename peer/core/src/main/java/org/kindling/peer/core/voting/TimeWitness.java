@@ -1,7 +1,9 @@
 package org.kindling.peer.core.voting;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
@@ -36,6 +38,8 @@ public final class TimeWitness {
 
     /** A link whose clock differs by more is a reason to look at this one. */
     private static final long DOUBT_MILLIS = 10_000;
+
+    private static final Pattern AT_ADDRESS = Pattern.compile("//(\\[|[0-9.]+([:/]|$))");
 
     private final Chain chain;
     private final Rest rest;
@@ -111,14 +115,19 @@ public final class TimeWitness {
         return Math.abs(offsetMillis) <= Instruction.ConfirmTime.TOLERANCE_MILLIS;
     }
 
-    /** Takes the time from a correctly signed answer, unless the tracker runs on this machine. */
+    /**
+     * Takes the time from a correctly signed answer, unless the tracker runs on this machine. A host name may be that of
+     * this machine, so the agreement of such a tracker counts as that of a wallet without a time.
+     */
     public void answered(Event.TrackerAnswered answer, long nowMillis) {
         isRefusedByTracker = false;
         String own = answer.reply().seenHost();
         if (IpAddress.parse(own).filter(IpAddress::isLoopback).isEmpty()
                 && !answer.tracker().contains("//" + own + ":")) {
-            isDenied = !agrees(answer.reply().head().content().timeMillis() - nowMillis);
-            trustedMillis = isDenied ? trustedMillis : nowMillis;
+            long stated = answer.reply().head().content().timeMillis();
+            boolean mayBeEcho = agrees(stated - nowMillis)
+                    && !AT_ADDRESS.matcher(answer.tracker()).find();
+            confirm(new Instruction.ConfirmTime(mayBeEcho ? OptionalLong.empty() : OptionalLong.of(stated)), nowMillis);
         }
     }
 

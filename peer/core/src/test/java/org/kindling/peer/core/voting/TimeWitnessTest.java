@@ -8,16 +8,26 @@ import static org.kindling.peer.core.voting.LoneValidator.running;
 import static org.kindling.peer.core.voting.LoneValidator.signedWithin;
 import static org.kindling.peer.core.voting.LoneValidator.spec;
 
+import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.TrackerFault;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.PeerFixture;
+import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.protocol.announce.Announce;
+import org.kindling.protocol.announce.AnnounceReply;
+import org.kindling.protocol.announce.TrackerHead;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
 
 /** The only validator finds its clock far beyond its newest block. */
 final class TimeWitnessTest {
@@ -135,6 +145,42 @@ final class TimeWitnessTest {
 
         assertThat(advice(running(ahead.restarted(-YEAR))))
                 .containsExactly(Remedy.Kind.CORRECT_CLOCK, Remedy.Kind.FORK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://10.0.0.2:7070, 365, true",
+        "http://10.0.0.1:7070, 30, false",
+        "http://club.example:7070, 30, true",
+        "http://club.example:7070, 365, false"
+    })
+    void aTrackerThatMayShareTheClockVouchesForLess(String tracker, int days, boolean isWitness) {
+        PeerFixture later = before.restarted(days * DAY, RecoveredState.Signatures.ON_DISK, tracker);
+        later.step(new Event.TimerFired());
+        later.serve();
+        Announce announce = later.actions.stream()
+                .filter(Action.AskTracker.class::isInstance)
+                .map(action -> ((Action.AskTracker) action).announce())
+                .findFirst()
+                .orElseThrow();
+        KeyPair key = BlockFixture.key("tracker");
+        AnnounceReply.Content content = new AnnounceReply.Content(60_000, 15_000, "10.0.0.1", List.of(), List.of());
+        TrackerHead.Content head = new TrackerHead.Content(
+                announce.network(),
+                key.publicKey(),
+                announce.nonce(),
+                announce.record().nodeId(),
+                later.now,
+                1,
+                1,
+                1,
+                2,
+                Hash.ZERO,
+                content.digest());
+
+        later.step(new Event.TrackerAnswered(tracker, new AnnounceReply(content, head.sign(key))));
+
+        assertThat(!signedWithin(10, running(later)).isEmpty()).isEqualTo(isWitness);
     }
 
     @Test

@@ -130,7 +130,7 @@ final class HttpsInteropIT {
 
             awaitCertificate();
             get(client(roots()), "localhost");
-            assertThat(listener().has("warning")).isFalse();
+            Patience.until("the warning ends", () -> !listener().has("warning"));
         }
     }
 
@@ -168,7 +168,8 @@ final class HttpsInteropIT {
     }
 
     private void awaitCertificate() throws Exception {
-        Patience.until("the peer has a certificate", () -> listener().has("certifiedUntil"));
+        Patience.within(Duration.ofMinutes(6))
+                .until("the peer has a certificate", () -> listener().has("certifiedUntil"));
     }
 
     private String awaitWarning() throws Exception {

@@ -53,7 +53,8 @@ final class OwnAddressInteropIT {
                     () -> resolve(name).path("address").asText().equals(SECOND));
             assertThat(resolve(name).path("seconds").asInt()).isBetween(1, 120);
             assertThat(link().peers()).containsExactly(new WalletUrl("http://" + SECOND + ":8080"), before.get(1));
-            assertThat(run("doctor").out()).contains("http://" + SECOND + ":8080 and " + before.get(1));
+            assertThat(run("doctor").out())
+                    .contains("http://" + SECOND + ":8080 and " + before.get(1), "phones depend on this machine");
         }
     }
 

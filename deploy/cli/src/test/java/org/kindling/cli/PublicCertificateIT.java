@@ -110,6 +110,8 @@ final class PublicCertificateIT {
         try (Kindling peer = start("--public-key=privkey.pem")) {
             assertThat(peer.ready().path("wallets").asText("")).isEmpty();
             assertThat(peer.story()).contains("--public-url");
+            assertThat(CommandOutput.by("wallet", "link", "--data", path("me")).err())
+                    .contains("--public-url");
         }
         try (Kindling peer = start("--public-key=privkey.pem", "--public-url=https://pay.club.example")) {
             assertThat(peer.ready().path("wallets").asText()).isEqualTo("https://pay.club.example");

@@ -1,5 +1,6 @@
 package org.kindling.cli.option;
 
+import java.util.Optional;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.support.CommandFailed;
@@ -13,14 +14,19 @@ import org.kindling.protocol.proof.WalletLink;
 public final class WalletLinks {
     private WalletLinks() {}
 
-    /** The link of a peer, without an invitation; warns if it works only on this machine. */
+    /** The link of a peer, without an invitation; warns if phones cannot open it. */
     public static WalletLink of(PeerOption peer, Printer printer) {
-        String text = peer.query(client -> client.find(PeerRoutes.WALLETS.at()))
-                .flatMap(WalletsAnswer::link)
+        Optional<WalletsAnswer> wallets = peer.query(client -> client.find(PeerRoutes.WALLETS.at()));
+        Optional<String> warning = wallets.flatMap(WalletsAnswer::listener)
+                .flatMap(WalletsAnswer.Listener::warning)
+                .map(problem -> problem.words() + "; " + problem.remedy());
+        String text = wallets.flatMap(WalletsAnswer::link)
                 .orElseThrow(() -> new CommandFailed(
                                 ExitCode.NOT_READY,
-                                "neither this peer nor a linked one serves wallets; start one with --public-listen 0.0.0.0:8080")
+                                warning.orElse(
+                                        "neither this peer nor a linked one serves wallets; start one with --public-listen 0.0.0.0:8080"))
                         .because("no-public-listener"));
+        warning.ifPresent(words -> printer.message("warning: " + words));
         try {
             WalletLink link = WalletLink.parse(text);
             if (link.peers().get(0).isLoopback()) {

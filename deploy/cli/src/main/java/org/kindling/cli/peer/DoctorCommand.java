@@ -9,7 +9,6 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.json.JsonInline;
 import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.api.status.StatusAnswer;
-import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.CutPeers;
@@ -109,7 +108,7 @@ public final class DoctorCommand implements Runnable {
                 peer.read(PeerRoutes.FINALITY),
                 peer.query(DoctorCommand::isReady),
                 CutPeers.members(status.value(), peer.client()),
-                peer.query(client -> client.find(PeerRoutes.WALLETS.at())).flatMap(WalletsAnswer::listener));
+                peer.query(client -> client.find(PeerRoutes.WALLETS.at())));
     }
 
     private static boolean isReady(PeerClient client) throws IOException {

@@ -36,14 +36,14 @@ final class PeerCheck {
     /**
      * @param isReady whether {@code /readyz} says so
      * @param members for the names of cut peers
-     * @param wallets the public listener, if the peer has one and reports it
+     * @param wallets empty for a release without them
      */
     static DoctorReport of(
             Answer<StatusAnswer> answer,
             FinalityAnswer finality,
             boolean isReady,
             List<MemberAnswer> members,
-            Optional<WalletsAnswer.Listener> wallets) {
+            Optional<WalletsAnswer> wallets) {
         StatusAnswer status = answer.value();
         List<Way> ways = status.discovery().sources().stream()
                 .map(source ->
@@ -52,18 +52,24 @@ final class PeerCheck {
         Remedies remedies = Remedies.of(ways, failures(status.discovery()));
         List<Complaint> complaints = complaints(status, finality, isReady, remedies, Steps.of(status, members));
         ways.forEach(way -> complaint(way, status).ifPresent(complaints::add));
-        wallets.flatMap(WalletsAnswer.Listener::warning)
+        Optional<WalletsAnswer.Listener> listener = wallets.flatMap(WalletsAnswer::listener);
+        listener.flatMap(WalletsAnswer.Listener::warning)
                 .ifPresent(warning ->
                         complaints.add(new Complaint(Reason.WALLETS_UNREACHABLE, warning.words(), warning.remedy())));
         List<String> lines = lines(status, finality, members);
-        wallets.flatMap(WalletsAnswer.Listener::describe).ifPresent(words -> lines.add("wallets           " + words));
+        listener.flatMap(WalletsAnswer.Listener::describe).ifPresent(words -> {
+            lines.add("wallets           " + words);
+            if (wallets.get().urls().size() == (listener.get().lanUrl().isPresent() ? 2 : 1)) {
+                lines.add("                  phones depend on this machine: no linked peer serves wallets");
+            }
+        });
         DoctorReport.Figures figures = new DoctorReport.Figures.OfPeer(
                 status.links(),
                 answer.part(status.discovery().independence()),
                 status.repairs().map(answer::part),
                 unchecked(status),
                 status.discovery().reachability().map(answer::part),
-                wallets);
+                listener);
         return new DoctorReport(lines, ways, complaints, figures);
     }
 

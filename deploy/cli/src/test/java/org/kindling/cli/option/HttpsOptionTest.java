@@ -55,26 +55,12 @@ final class HttpsOptionTest {
         for (int round = 0; round < 500; round++) {
             StringBuilder typed = new StringBuilder();
             random.ints(1 + random.nextInt(5), 0, parts.length).forEach(part -> typed.append(parts[part]));
-            String name;
-            try {
-                name = name(typed.toString());
-            } catch (CommandFailed refused) {
-                continue;
-            }
-            accepted++;
-            assertThat(name(name)).as(typed.toString()).isEqualTo(name);
+            accepted += HttpsOptionFuzzTest.isAccepted(typed.toString()) ? 1 : 0;
         }
         assertThat(accepted).isPositive();
     }
 
-    private static String name(String typed) {
-        return options("--https=" + typed, "--accept-terms", "--https-authority=https://ca.example/dir")
-                .acme()
-                .orElseThrow()
-                .name();
-    }
-
-    private static PublicOptions options(String... line) {
+    static PublicOptions options(String... line) {
         return CommandLine.populateCommand(new PublicOption(), line).options().orElseThrow();
     }
 }

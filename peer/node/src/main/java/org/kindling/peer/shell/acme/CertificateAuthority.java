@@ -22,6 +22,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.acme.OrderFailed.Reason;
@@ -58,6 +59,9 @@ final class CertificateAuthority {
     private final AcmeOptions options;
     private final Path accountFile;
     private final ValidationKeys validation;
+
+    /** Rationale for keeping it: a small machine needs many seconds for an RSA key, and this one protects nothing. */
+    private @Nullable KeyPair challengeKey;
 
     /** @param pem the key, then the chain */
     record Issued(String pem, Duration lifetime) {}
@@ -114,7 +118,8 @@ final class CertificateAuthority {
                 .findChallenge(TlsAlpn01Challenge.class)
                 .orElseThrow(() ->
                         new OrderFailed(Reason.REFUSED, "the authority does not offer the challenge TLS-ALPN-01"));
-        KeyPair key = KeyPairUtils.createKeyPair(RSA_BITS);
+        KeyPair key = challengeKey == null ? KeyPairUtils.createKeyPair(RSA_BITS) : challengeKey;
+        challengeKey = key;
         validation.open(key.getPrivate(), challenge.createCertificate(key, authorization.getIdentifier()));
         try {
             challenge.trigger();

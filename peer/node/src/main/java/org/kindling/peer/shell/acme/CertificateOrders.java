@@ -62,7 +62,7 @@ public final class CertificateOrders {
 
     /** @param port at which the server listens that uses the certificate */
     public void orderIfDue(RenewedCertificate certificate, int port) {
-        if (ordering != null || Instant.now().isBefore(schedule.next(certificate.hosts()))) {
+        if (ordering != null || !schedule.isDue(Instant.now(), certificate.hosts())) {
             return;
         }
         LOG.info("orders a certificate for {} from {}", options.name(), options.authority());

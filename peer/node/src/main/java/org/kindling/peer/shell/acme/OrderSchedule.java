@@ -20,8 +20,17 @@ final class OrderSchedule {
     private static final Duration PAUSE_MAX = Duration.ofHours(1);
     private static final Duration DEMANDED_PAUSE_MAX = Duration.ofDays(7);
 
+    private Instant pausedAt = Instant.MIN;
     private Instant pausedUntil = Instant.MIN;
     private Duration pause = Duration.ZERO;
+
+    /** A pause ends if the clock is set back to before its start. Rationale: it could otherwise last for years. */
+    boolean isDue(Instant now, Optional<CertifiedHosts> inUse) {
+        if (now.isBefore(pausedAt)) {
+            pausedUntil = Instant.MIN;
+        }
+        return !now.isBefore(next(inUse));
+    }
 
     Instant next(Optional<CertifiedHosts> inUse) {
         return inUse.map(known -> known.from()
@@ -32,6 +41,7 @@ final class OrderSchedule {
 
     void succeeded(Instant now, Duration lifetime) {
         pause = Duration.ZERO;
+        pausedAt = now;
         pausedUntil = now.plus(lifetime.dividedBy(4));
     }
 
@@ -43,6 +53,7 @@ final class OrderSchedule {
         pause = within(pause.multipliedBy(2), least, PAUSE_MAX);
         Duration demanded =
                 failure.retryAt().map(time -> Duration.between(now, time)).orElse(Duration.ZERO);
+        pausedAt = now;
         pausedUntil = now.plus(within(demanded, pause, DEMANDED_PAUSE_MAX));
     }
 

@@ -35,6 +35,16 @@ final class OrderScheduleTest {
     }
 
     @Test
+    void whenSuchAClockIsCorrectedTheCertificateIsRenewedInTime() {
+        schedule.succeeded(NOW.plus(Duration.ofDays(365)), LIFETIME);
+
+        assertThat(schedule.isDue(NOW.plus(Duration.ofHours(79)), issuedAt(NOW)))
+                .isFalse();
+        assertThat(schedule.isDue(NOW.plus(Duration.ofHours(80)), issuedAt(NOW)))
+                .isTrue();
+    }
+
+    @Test
     void afterFailedValidationsThePauseDoublesUpToAnHour() {
         List<Long> minutes = new ArrayList<>();
         for (int failure = 0; failure < 8; failure++) {

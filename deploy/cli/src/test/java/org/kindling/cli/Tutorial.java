@@ -17,10 +17,19 @@ import java.util.regex.Pattern;
 record Tutorial(List<String> machines, List<Step> steps) {
     private static final Path PAGE = Path.of("../../docs/tutorials.md");
     private static final Pattern MACHINE = Pattern.compile("\\b[0-9]{1,3}(\\.[0-9]{1,3}){3}\\b|\\*\\*On [^*]+\\*\\*");
+    private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
     private static final String PROMPT = "kindling ";
 
     /** @param words of the command, without its name */
     record Step(int machine, List<String> words) {}
+
+    /** The words of a command, without its name and its comment. */
+    static List<String> words(String line) {
+        return WORD.matcher(line.substring(PROMPT.length()).replaceFirst(" +#.*", ""))
+                .results()
+                .map(word -> word.group().replace("\"", ""))
+                .toList();
+    }
 
     static Tutorial read(String title) throws IOException {
         List<String> machines = new ArrayList<>();
@@ -34,8 +43,7 @@ record Tutorial(List<String> machines, List<Step> steps) {
             } else if (line.startsWith("```")) {
                 isCode = !isCode;
             } else if (isHere && isCode && line.startsWith(PROMPT)) {
-                steps.add(new Step(
-                        machine, List.of(line.substring(PROMPT.length()).split(" ", -1))));
+                steps.add(new Step(machine, words(line)));
             } else if (isHere && !isCode) {
                 Matcher name = MACHINE.matcher(line);
                 while (name.find()) {

@@ -32,7 +32,10 @@ final class RemedyAnswers {
             case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm date YYYY-MM-DD";
             case LINK ->
                 "if other peers run and are not linked to this one, connect them: kindling peers add HOST:PORT";
-            case START_VALIDATORS -> "start the validators that are away again, and leave them on at the same time";
+            case START_VALIDATORS ->
+                view.ownValidator().historyWait() == PeerView.HistoryWait.VALIDATORS
+                        ? "wait a minute for the votes of the other validators, and start those that are off"
+                        : "start the validators that are away again, and leave them on at the same time";
             case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
             case TAKE_OVER ->
                 view.ownValidator().historyWait() == PeerView.HistoryWait.FIRST_START

@@ -88,8 +88,10 @@ final class RecoveryPageIT {
             cluster.kill(2);
             shell("mv peer-2 me");
             execute("kindling peer --data me --validator village/validator-2.wallet");
+            // The new key will have more than two thirds of the stake.
+            execute("kindling wallet unstake village/validator-1.wallet 980000000 --data me --wait final");
             placeholders.put("UNITS", "50000000");
-            placeholders.put("STAKE", "40000000");
+            placeholders.put("STAKE", "45000000");
 
             follow("Stolen key", cluster);
 
@@ -101,6 +103,7 @@ final class RecoveryPageIT {
                             .path("validator")
                             .path("votes")
                             .asBoolean());
+            cluster.makesNewBlocksFinal(1);
         }
     }
 

@@ -34,7 +34,7 @@ final class ConfirmFirstStartCommand implements Runnable {
         printer.result(
                 answer,
                 answer.wasAwaited()
-                        ? "confirmed; the validator begins within about ten slots"
+                        ? "confirmed; the validator begins within about ten slots, unless 'kindling status' asks for the date"
                         : "nothing was changed: the peer does not wait for this; see 'kindling status'");
     }
 }

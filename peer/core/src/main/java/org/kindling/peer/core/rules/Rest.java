@@ -111,7 +111,7 @@ public final class Rest {
         return isResting() ? end() : quiet.plus(1);
     }
 
-    /** The first block after a break may only carry old votes, and wallets refuse the old state that these make final. */
+    /** The first block after a break may only carry old votes, and wallets refuse the state that these make final. */
     private Slot end() {
         BranchFinality votes = chain.votesInBlocks();
         Slot latestStart = votes.finalised()

@@ -116,8 +116,8 @@ public final class TimeWitness {
     }
 
     /**
-     * Takes the time from a correctly signed answer, unless the tracker runs on this machine. A host name may be that of
-     * this machine, so the agreement of such a tracker counts as that of a wallet without a time.
+     * Takes the time from a correctly signed answer, unless the tracker runs on this machine. A host name may be that
+     * of this machine, so the agreement of such a tracker counts as that of a wallet without a time.
      */
     public void answered(Event.TrackerAnswered answer, long nowMillis) {
         isRefusedByTracker = false;

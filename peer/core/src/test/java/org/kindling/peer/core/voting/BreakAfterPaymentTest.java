@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.PeerFixture;
 
-/** The only validator is switched off soon after a payment. Wallets refuse a final state older than the longest rest. */
+/** The only validator is switched off soon after a payment. Wallets refuse a state older than the longest rest. */
 final class BreakAfterPaymentTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})

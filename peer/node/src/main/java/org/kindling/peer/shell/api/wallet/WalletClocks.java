@@ -61,7 +61,7 @@ final class WalletClocks {
         });
     }
 
-    /** A wallet on this machine has the clock that is in doubt, so its agreement counts as that of one without a time. */
+    /** A wallet on this machine has the clock in doubt, so its agreement counts as that of one without a time. */
     private static Instruction word(OptionalLong stated, long ownMillis, HttpServerRequest request) {
         boolean isEcho = stated.isPresent()
                 && Math.abs(stated.getAsLong() - ownMillis) <= Instruction.ConfirmTime.TOLERANCE_MILLIS

@@ -36,7 +36,7 @@ import org.kindling.protocol.ledger.Slot;
  * created. Without evidence of a first start this holds only for a key that cannot decide alone, and after the first
  * week of the network only on the blocks of others.
  *
- * <p>A key that has a supermajority at the start never meets the first condition; its operator has to confirm that no other peer has
+ * <p>A key with a supermajority never meets the first condition; its operator has to confirm that no other peer has
  * later blocks. That confirmation also helps if all validators have lost their disks. It takes effect after eight
  * checkpoints in which no peer had later blocks. If the operator has named peers, one of them must be linked; otherwise
  * a minute without any link is enough. Rationale: peers that are switched off for a night have later blocks, too.
@@ -150,13 +150,11 @@ public final class SigningHistory {
         if (isFetching(nowMillis) || needsLink() || isFirstLinkPending(nowMillis)) {
             calm = now;
         }
-        // Votes count also before the key does: with a large stake it will decide alone from its first vote on.
-        boolean isListening = isTimeTrusted && (isMissing() || signatures == Signatures.MISSING);
-        if (isListening && witnessed.equals(Slot.GENESIS) && isWitnessed()) {
-            witnessed = now;
-        }
         if (!isMissing() || !isTimeTrusted) {
             return false;
+        }
+        if (witnessed.equals(Slot.GENESIS) && isWitnessed()) {
+            witnessed = now;
         }
         isComplete = isSettled(now) && !lacksSource(known)
                 || isUnused(known) && hasPassed(SETTLED_CHECKPOINTS, calm, now)

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.kindling.protocol.bittorrent.InfoHash;
+import org.kindling.protocol.bittorrent.SwarmEvent;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
@@ -42,7 +43,18 @@ public final class Opentracker implements AutoCloseable {
                 List.of(PROGRAM, "-i", "127.0.0.1", "-p", at, "-P", at, "-d", home.toString(), "-w", WHITELIST));
         Opentracker tracker = new Opentracker(program, port);
         Patience.until("opentracker listens", () -> program.isRunning() && tracker.isListening());
+        tracker.awaitWhitelist(served);
         return tracker;
+    }
+
+    /** A thread of its own reads that file, and until then every swarm is refused. */
+    private void awaitWhitelist(InfoHash served) {
+        SwarmClient client = new HttpSwarmClient("http://127.0.0.1:" + port);
+        Patience.until(
+                "opentracker serves the swarm",
+                () -> !client.announce(new SwarmClient.Question(served, 7_999, 5, SwarmEvent.STARTED))
+                        .equals(SwarmClient.REFUSED));
+        client.announce(new SwarmClient.Question(served, 7_999, 5, SwarmEvent.STOPPED));
     }
 
     private boolean isListening() {

@@ -286,7 +286,9 @@ public final class MoveCommand implements Runnable {
             return isSynced(server)
                     ? decide(server, Optional.of(MemberRole.VALIDATOR))
                     : Optional.of(
-                            "its peer is not linked, or lacks blocks; if its data are lost, first remove it with 'kindling member revoke "
+                            "its peer is not linked, lacks blocks, or has another time than this computer; correct a wrong"
+                                    + " clock and restart that peer; if its data are lost, first remove it with"
+                                    + " 'kindling member revoke "
                                     + server.hex().substring(0, Roster.SHORT_DIGITS) + "'");
         });
         await("the change of validators to be final", endpoint, () -> {

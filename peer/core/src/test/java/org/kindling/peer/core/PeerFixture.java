@@ -152,6 +152,11 @@ public final class PeerFixture {
     }
 
     public PeerFixture restarted(long laterMillis, RecoveredState.Signatures signatures, String... trackers) {
+        return restartedWith(laterMillis, signatures, to -> to.trackers = List.of(trackers));
+    }
+
+    public PeerFixture restartedWith(
+            long laterMillis, RecoveredState.Signatures signatures, Consumer<PeerSetup.Changes> change) {
         Map<Hash, Block> blocks = new LinkedHashMap<>();
         Optional<LastFinal> last = Optional.empty();
         LastSigned signed = LastSigned.NOTHING;
@@ -179,10 +184,11 @@ public final class PeerFixture {
         PeerFixture next = new PeerFixture(
                 spec,
                 now + laterMillis,
-                List.of(new Endpoint("10.0.0.1", 7000)),
-                List.of(trackers),
-                recoveredState,
-                id -> Optional.ofNullable(blocks.get(id)));
+                change.andThen(to -> {
+                    to.reachableAt = List.of(new Endpoint("10.0.0.1", 7000));
+                    to.archive = id -> Optional.ofNullable(blocks.get(id));
+                }),
+                recoveredState);
         next.written.addAll(written);
         return next;
     }

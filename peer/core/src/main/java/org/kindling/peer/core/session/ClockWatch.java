@@ -61,6 +61,13 @@ public final class ClockWatch {
                 .anyMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax);
     }
 
+    /** Whether there are links, and the clock of each differs from the local one by more than this. */
+    public boolean differsFromAllLinks(long millis) {
+        return !sessions.settled().isEmpty()
+                && sessions.settled().stream()
+                        .allMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) > millis);
+    }
+
     /** Estimated offset of other clocks to the local one; with too few clocks to judge, the smallest offset. */
     public long likelyOffsetMillis() {
         List<Long> offsets = offsetsMillis();

@@ -150,6 +150,7 @@ public final class OwnVotes {
         return hasDoppelganger()
                 || silentUntilMillis() > 0
                 || clock.lacksWitness()
+                || clock.isUnfitToBegin()
                 || isHistoryMissing() && historyWait() == PeerView.HistoryWait.VALIDATORS;
     }
 

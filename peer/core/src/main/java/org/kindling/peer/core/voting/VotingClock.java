@@ -77,6 +77,12 @@ public final class VotingClock {
         return isContradicted && !isSupermajorityAlone();
     }
 
+    /** Whether the key does not vote yet, and once appointed would dispute the clocks of all links. */
+    boolean isUnfitToBegin() {
+        return clock.differsFromAllLinks(isolatedWaitMillis)
+                && !chain.votesInBlocks().voters().contains(validator);
+    }
+
     private boolean isSupermajorityAlone() {
         return chain.votesInBlocks().isSupermajorityAlone(validator);
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.step.Action;
@@ -28,6 +29,7 @@ import org.kindling.protocol.announce.AnnounceReply;
 import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 
 /** The only validator finds its clock far beyond its newest block. */
 final class TimeWitnessTest {
@@ -82,6 +84,19 @@ final class TimeWitnessTest {
 
         confirm(ahead, OptionalLong.of(ahead.now));
         assertThat(signedWithin(20, ahead)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, SYNCED", "600000, SYNCING", "-600000, SYNCING"})
+    void aCandidateIsReadyOnlyWithTheTimeOfALink(long theirsAheadMillis, Presence.Contact contact) {
+        PeerFixture candidate = running(before.restartedWith(
+                1_000, RecoveredState.Signatures.ON_DISK, to -> to.validator = BlockFixture.key("candidate")));
+        candidate.theirsAheadMillis = theirsAheadMillis;
+
+        candidate.linked(1);
+
+        PublicKey node = BlockFixture.key("node").publicKey();
+        assertThat(candidate.peer.view().presence(node).contact()).isEqualTo(contact);
     }
 
     @Test

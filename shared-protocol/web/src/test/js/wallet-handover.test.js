@@ -61,6 +61,32 @@ for (const seed of seeds(6, 200)) {
   });
 }
 
+test('a copied payment is not taken for an equal one that was final before it was ordered', async context => {
+  const network = new Network(context);
+  const laptop = device(network);
+  laptop.outbox.add(payment('coffee'));
+  await laptop.outbox.flush();
+  network.produce({millis: RESEND_MILLIS});
+  network.produce({millis: RESEND_MILLIS});
+  const offline = device(network);
+  offline.outbox.add(payment('coffee'));
+  const moved = device(
+    network,
+    pinned(offline.read(), () => 0)
+  );
+
+  for (let round = 0; round < 3; round++) {
+    await moved.outbox.flush();
+    network.produce({millis: RESEND_MILLIS});
+  }
+
+  assert.deepEqual(made(network), ['coffee']);
+  assert.deepEqual(
+    moved.read().map(entry => entry.state),
+    ['expired']
+  );
+});
+
 test('a code survives wrapping, and one that is cut or changed anywhere is refused', () => {
   const below = seeded(1);
   const text = code([]);

@@ -25,6 +25,7 @@ import {isRefusal} from './peers.js';
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
+ * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
  * @property {boolean} [isVoid] whether a refused one can no longer take effect
  * @property {boolean} [isHidden] see {@link Outbox#hide}
  */
@@ -165,7 +166,9 @@ export class Outbox {
     // A peer can leave a transaction out of a proof, so only another one with its nonce shows that it is not final.
     const final = proven.transactions[0] ?? (isUsed && proven.isFinal ? await this.#finalWithNonce(body) : undefined);
     const isSame = final && hasPayloadOf(entry, final.body);
-    if (final && (final.id === entry.id || (isSame && entry.sharedNonce !== undefined))) {
+    // The nonce of a copy may be out of date, and then belongs to an earlier, equal payment.
+    const isEarlier = final && entry.isCopied && final.timeMillis < entry.timeMillis;
+    if (final && (final.id === entry.id || (isSame && entry.sharedNonce !== undefined && !isEarlier))) {
       await onFinal?.(final);
       await this.#replace(entry, () => undefined);
     } else if (final) {

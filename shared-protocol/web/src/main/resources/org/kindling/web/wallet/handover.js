@@ -5,7 +5,7 @@ import {candidates} from '../kindling/mail.js';
 import {t} from './language.js';
 import {Refusal, demand} from './refusals.js';
 
-/** @typedef {import('../kindling/outbox.js').Entry & {isCopied?: boolean}} Entry `isCopied`: it is in a code */
+/** @typedef {import('../kindling/outbox.js').Entry} Entry */
 /**
  * @typedef {object} Handover
  * @property {string} words

@@ -203,6 +203,10 @@ final class ReleasedDataIT {
                 "peer --network next --data fork --validator next/validator-1.wallet --listen 127.0.0.1:0 --no-map-port --no-punch --json";
         try (Kindling peer = Kindling.start(nextDay, directory, start.split(" ", -1))) {
             peer.ready();
+            // The mark of a new key is void under a shifted clock, and a slow start is too late to do without it.
+            assertThat(CommandOutput.by("confirm", "first-start", "--data", file("fork"))
+                            .exitCode())
+                    .isZero();
             Patience.until(
                     "Anna has her name and balance",
                     () -> CommandOutput.by("wallet", "balance", "Anna", "--data", file("fork"))

@@ -24,6 +24,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.Fault;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** What {@code init} and {@code join} share: they run {@code kindling peer}, which stores its options. */
 final class FirstStart {
-    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration SET_UP_TIMEOUT = Duration.ofMinutes(2);
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -167,15 +168,20 @@ final class FirstStart {
 
     /** Rationale: later starts have no invitation. */
     private List<String> onceMember(RunningPeer peer, List<String> nextSteps) {
-        WaitOption.untilNothingMissing("this peer to become a member", JOIN_TIMEOUT, () -> {
-            if (ShutdownSignal.isRequestedWithin(0)) {
-                throw new CommandFailed(ExitCode.FAILED, "stopped before this peer was a member; repeat the command");
-            }
-            return Await.result(peer.node().ask(FirstStart::whyNoMember), "the peer does not report its membership");
-        });
+        await("this peer to become a member", peer.node(), FirstStart::whyNoMember);
         List<String> lines = new ArrayList<>(nextSteps);
         lines.add("The peer is set up, and stops now. Let a service run: kindling peer" + dataOption());
         return lines;
+    }
+
+    /** @param missing says why the set-up is not complete; empty once it is */
+    void await(String what, PeerNode peer, Function<PeerView, Optional<String>> missing) {
+        WaitOption.untilNothingMissing(what, SET_UP_TIMEOUT, () -> {
+            if (ShutdownSignal.isRequestedWithin(0)) {
+                throw new CommandFailed(ExitCode.FAILED, "stopped while waiting for " + what + "; repeat the command");
+            }
+            return Await.result(peer.ask(missing), "the peer does not answer");
+        });
     }
 
     private static Optional<String> whyNoMember(PeerView view) {

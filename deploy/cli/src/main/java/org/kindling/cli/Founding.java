@@ -7,12 +7,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.kindling.cli.network.NetworkCreateCommand;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.file.RecoveryWords;
 import org.kindling.client.TransactionSigner;
 import org.kindling.localnet.process.Await;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.MalformedException;
@@ -33,8 +35,8 @@ final class Founding implements NetworkCreateCommand.Founders {
     /** The signed transaction, until a peer has it. Rationale: a repeated start on a server has no key. */
     private static final String NAME_FILE = "treasury-name.tx";
 
-    /** As long as a validator makes its first block by itself. */
-    private static final Duration NAME_VALID = Duration.ofDays(7);
+    /** Rationale: a peer that stops before its first block keeps the transaction, and may start much later. */
+    private static final Duration NAME_VALID = Duration.ofDays(365);
 
     private final boolean isOnServer;
     private final List<RecoveryWords> words = new ArrayList<>();
@@ -83,8 +85,9 @@ final class Founding implements NetworkCreateCommand.Founders {
         }
     }
 
-    /** Gives the peer the name of the treasury, unless an earlier start has. */
-    static void nameTreasury(Path keys, PeerNode peer, Printer printer) {
+    /** Gives the peer the name of the treasury, unless an earlier start has; a set-up waits until it is final. */
+    static void nameTreasury(Path keys, PeerNode peer, FirstStart start) {
+        Printer printer = start.printer();
         Path file = keys.resolve(NAME_FILE);
         if (!Files.exists(file)) {
             return;
@@ -92,13 +95,32 @@ final class Founding implements NetworkCreateCommand.Founders {
         try {
             Transaction naming = LedgerReader.transaction(Files.readAllBytes(file));
             Verdict verdict = Await.result(peer.submit(naming), "the peer does not take the name of the treasury");
-            if (!verdict.isAccepted() && !verdict.equals(Verdict.ALREADY_KNOWN)) {
+            boolean isTaken = verdict.isAccepted()
+                    || verdict.equals(Verdict.ALREADY_KNOWN)
+                    || Await.result(
+                            peer.ask(view -> view.account(naming.sender()).nonce() > 0), "the peer does not answer");
+            if (!isTaken) {
                 warn(verdict.code(), printer);
+            } else if (start.isOnlySetUp()) {
+                start.await(
+                        "the name of the treasury to become final",
+                        peer,
+                        view -> isFinal(naming, view)
+                                ? Optional.empty()
+                                : Optional.of("while this command waits, 'kindling status" + start.dataOption()
+                                        + "' says why"));
             }
             Files.delete(file);
         } catch (IOException | MalformedException e) {
             warn("'" + file + "' cannot be used", printer);
         }
+    }
+
+    private static boolean isFinal(Transaction naming, PeerView view) {
+        return view.prove(List.of(naming.sender()))
+                .flatMap(proof -> proof.accounts().get(0).verify(proof.header().stateRoot()))
+                .filter(sender -> sender.nonce() > 0)
+                .isPresent();
     }
 
     private static void warn(String reason, Printer printer) {

@@ -114,7 +114,7 @@ final class InitCommand implements Callable<Integer> {
             peer.add("--listen=" + (isOnServer ? SERVER_ADDRESS : "auto"));
         }
         return start.runPeer(peer, running -> {
-            Founding.nameTreasury(keys, running.node(), start.printer());
+            Founding.nameTreasury(keys, running.node(), start);
             List<String> lines = new ArrayList<>(List.of(""));
             lines.addAll(dependence(running));
             lines.addAll(isOnServer ? stepsOnServer(running) : stepsWithKeys(keys));
@@ -173,7 +173,7 @@ final class InitCommand implements Callable<Integer> {
     private List<String> stepsOnServer(RunningPeer peer) {
         return List.of(
                 "No key of an administrator is on this machine. The treasurer opens "
-                        + peer.walletUrl().map(WalletUrl::text).orElse("the page of the club")
+                        + peer.walletUrl().map(WalletUrl::text).orElse("the URL that 'kindling status' shows")
                         + " on a phone,",
                 "restores the treasury there from its 24 words, and then invites and pays members.",
                 "  a code for that phone    kindling wallet link --qr" + start.dataOption());

@@ -56,8 +56,11 @@ final class ServerIT {
         String init = "init club --unit EUR --server --out server/club --data server/peer --listen 127.0.0.1:0";
         assertThat(run(init).exitCode()).isEqualTo(ExitCode.USAGE.code());
 
-        Kindling.Said founded = succeed(init + " --public-listen 127.0.0.1:" + FreePort.take() + " --then-stop");
+        String phones = "127.0.0.1:" + FreePort.take();
 
+        Kindling.Said founded = succeed(init + " --public-listen " + phones + " --then-stop");
+
+        assertThat(founded.out()).contains("The treasurer opens http://" + phones + " on a phone");
         List<KeyPair> admins = WORDS.matcher(founded.err())
                 .results()
                 .map(MatchResult::group)
@@ -66,13 +69,9 @@ final class ServerIT {
         assertThat(admins).hasSize(2).allSatisfy(this::isNotOnServer);
         start("peer --data server/peer").ready();
         KeyPair treasury = admins.get(0);
-        Patience.until(
-                "the treasury has the name of the club",
-                () -> member("server/peer", "club")
-                        .filter(member -> member.path("key")
-                                .asText()
-                                .equals(treasury.publicKey().hex()))
-                        .isPresent());
+        assertThat(member("server/peer", "club")
+                        .map(member -> member.path("key").asText()))
+                .contains(treasury.publicKey().hex());
         WalletFile.create(directory.resolve("spare.wallet"), admins.get(1));
         WalletLink link = WalletLink.parse(
                 succeed("invite create --phone --name Anna --admin-key spare.wallet --data server/peer")

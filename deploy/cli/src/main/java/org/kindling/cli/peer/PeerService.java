@@ -146,7 +146,13 @@ public final class PeerService {
         try (InheritanceFile inheritance = InheritanceFile.read(network);
                 RunningPeer peer = RunningPeer.start(facilities, options, apiAddress)) {
             ShutdownSignal.started();
-            forWallets.filter(given -> servesWallets).ifPresent(given -> peer.serveWallets(facilities, given));
+            forWallets.ifPresent(given -> {
+                if (servesWallets) {
+                    peer.serveWallets(facilities, given);
+                } else {
+                    peer.planWallets(given);
+                }
+            });
             inheritance.submitTo(peer.node());
             production.requireSupported(peer.node().spec());
             production.requireHistory(StartReport.ownValidator(peer), canFindPeers(peer, options), data);

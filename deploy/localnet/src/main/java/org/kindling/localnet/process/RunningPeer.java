@@ -113,6 +113,11 @@ public final class RunningPeer implements AutoCloseable {
         }
     }
 
+    /** Reports the URL that a later start with these options will serve, but opens no port. */
+    public void planWallets(PublicOptions options) {
+        Await.result(PublicServer.plan(node, options), "the peer does not report its addresses");
+    }
+
     /** Empty without a public listener, and while its certificate names no host. */
     public Optional<WalletUrl> walletUrl() {
         return node.publicListener().flatMap(WalletsAnswer.Listener::url).map(WalletUrl::new);

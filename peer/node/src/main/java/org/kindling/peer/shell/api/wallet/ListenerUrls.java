@@ -50,8 +50,7 @@ final class ListenerUrls {
         if (options.url().isPresent()) {
             return serve(options.url());
         }
-        String own = OwnAddress.forOthers(options.host(), advertised)
-                .orElseGet(() -> new HostNames(options.host(), List.of()).reachable());
+        String own = ownHost(options, advertised);
         if (options.certificate().isPresent()) {
             return serve(certified
                     .flatMap(hosts -> hosts.preferring(own))
@@ -66,6 +65,20 @@ final class ListenerUrls {
             name = Optional.of(url("http", lanName.host(), port));
             return peer.instruct(new Instruction.ServeWallets(name.get()));
         });
+    }
+
+    /** The URL before the listener is open; empty if it depends on a free port or on a certificate. */
+    static Optional<WalletUrl> planned(PublicOptions options, List<String> advertised) {
+        return options.url().isPresent()
+                        || options.port() == 0
+                        || options.certificate().isPresent()
+                ? options.url()
+                : Optional.of(url("http", ownHost(options, advertised), options.port()));
+    }
+
+    private static String ownHost(PublicOptions options, List<String> advertised) {
+        return OwnAddress.forOthers(options.host(), advertised)
+                .orElseGet(() -> new HostNames(options.host(), List.of()).reachable());
     }
 
     private Future<Void> serve(Optional<WalletUrl> present) {

@@ -17,7 +17,6 @@ import org.kindling.api.wallet.WalletsAnswer.Warning;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.RemoteAddress;
-import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.seed.LanName;
@@ -57,11 +56,23 @@ public final class PublicServer {
      * @param data the data directory of the peer
      */
     public static Future<PublicServer> start(Vertx vertx, PeerAccess peer, PublicOptions options, Path data) {
-        return peer.ask(PeerView::configuredEndpoints)
-                .map(stated -> stated.stream().map(Endpoint::host).toList())
+        return statedHosts(peer)
                 .map(stated -> new ListenerUrls(peer, options, stated, new LanName(vertx, peer.node())))
                 .compose(address -> vertx.deployVerticle(new Listener(peer, options, address, data)))
                 .map(deployment -> new PublicServer(vertx, deployment));
+    }
+
+    /** Sets the state that a start would have, as far as the options tell it. */
+    public static Future<?> plan(PeerAccess peer, PublicOptions options) {
+        return statedHosts(peer)
+                .map(stated -> ListenerUrls.planned(options, stated).map(WalletUrl::text))
+                .onSuccess(url -> peer.publicListener(
+                        new WalletsAnswer.Listener(url, Optional.empty(), Optional.empty(), Optional.empty())));
+    }
+
+    private static Future<List<String>> statedHosts(PeerAccess peer) {
+        return peer.ask(
+                view -> view.configuredEndpoints().stream().map(Endpoint::host).toList());
     }
 
     public Future<Void> close() {

@@ -101,6 +101,7 @@ public final class MemberJoin {
                         payload)
                 .sign(sender);
         sent.put(payload.getClass(), transaction);
+        own.markAutomatic(transaction.id());
         transactions.recovered(List.of(transaction));
     }
 

@@ -97,6 +97,9 @@ public final class OwnTransactions {
     private final IncludedTransactions included = new IncludedTransactions();
     private final NonceSearch search = new NonceSearch();
     private final Map<Hash, DropReason> dropped = new BoundedMap<>(DROPPED_MAX);
+    /** The latest that this peer has signed by itself. */
+    private final Set<Hash> automatic = BoundedMap.set(DROPPED_MAX);
+
     private long waitingBytes;
     private boolean isReviewDue;
     private boolean isDroppedUnsaved;
@@ -140,6 +143,11 @@ public final class OwnTransactions {
             add(transaction);
             isReviewDue = true;
         }
+    }
+
+    /** No user waits for this transaction, and the peer signs another if needed, so its drop is not reported. */
+    public void markAutomatic(Hash transaction) {
+        automatic.add(transaction);
     }
 
     static boolean isNonceUsed(Transaction transaction, Chain chain) {
@@ -402,7 +410,10 @@ public final class OwnTransactions {
 
     private void drop(Transaction transaction, Fault fault, Outbox out) {
         remove(transaction.id());
-        out.report(new Fact.SubmissionDropped(transaction.id(), exclude(transaction, fault)));
+        DropReason reason = exclude(transaction, fault);
+        if (!automatic.contains(transaction.id())) {
+            out.report(new Fact.SubmissionDropped(transaction.id(), reason));
+        }
     }
 
     /** Keeps a transaction that is on disk from returning at the next start. */

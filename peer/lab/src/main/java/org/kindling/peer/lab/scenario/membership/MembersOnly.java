@@ -3,11 +3,13 @@ package org.kindling.peer.lab.scenario.membership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.Slots;
+import org.kindling.peer.lab.scenario.measure.FactCount;
 import org.kindling.peer.lab.scenario.setup.SimulatedKeys;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.membership.Grant;
@@ -50,6 +52,16 @@ public final class MembersOnly extends PrivateScenario {
         run.untrustedPeers().add(member);
         simulation.run(Duration.ofMinutes(3));
         run.expect(linked(founders, member) == 0, "the removed member is linked again");
+
+        // The chain is now so long that a join which is signed before the first block has arrived has expired.
+        FactCount dropped = FactCount.of(simulation, Fact.SubmissionDropped.class);
+        KeyPair second = SimulatedKeys.next(simulation);
+        LabPeer late = invited(run, grant(run, second, MemberRole.MEMBER, 1), second, founders);
+        run.startPeers(List.of(late));
+        boolean isLateJoined = simulation.runUntil(() -> role(late).isPresent(), Slots.of(1), JOINED_MAX);
+        run.expect(isLateJoined, "the peer that was invited late is no member after " + JOINED_MAX);
+        simulation.run(JOINED_MAX);
+        run.expect(dropped.count() == 0, "a peer that joins warns of a submission that it has made itself");
         run.expectAgreement();
     }
 }

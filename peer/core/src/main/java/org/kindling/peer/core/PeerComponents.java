@@ -103,7 +103,10 @@ final class PeerComponents {
         chain.advanceTo(nowMillis);
         setup.vouched().ifPresent(chain::require);
         this.secret = new TrackerSecret(setup, chain);
-        this.traversal = new Traversal(setup, sessions, discovery, localAddress, secret, out, nowMillis);
+        this.traversal = new Traversal(setup, sessions, discovery, localAddress, secret, out);
+        if (recoveredState.recordSequence() > 0) {
+            traversal.restarted(nowMillis);
+        }
         this.time = new CommonTime(setup.spec(), sessions, gossip::hasLink);
         this.clock = new ClockWatch(sessions, time, discovery::hasEverAnswered, chain.futureMillisMax());
         this.finality = new Finality(setup.spec(), chain, recoveredState, operations);

@@ -14,6 +14,7 @@ import org.kindling.protocol.identity.NodeId;
  * @param mapping the latest answer of the router; empty if it was not asked
  * @param introducers the trackers that pass offers to this peer now
  * @param unlinked peers behind NAT to which the latest punch has failed and no link exists
+ * @param withoutUpgrade the trackers that this peer needs as introducers, and whose proxy drops WebSockets
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Reachability(
@@ -24,10 +25,11 @@ public record Reachability(
         Ports ports,
         Optional<PortMapping> mapping,
         List<String> introducers,
-        List<Unlinked> unlinked) {
+        List<Unlinked> unlinked,
+        List<String> withoutUpgrade) {
     /** Nothing is known. */
-    public static final Reachability UNKNOWN =
-            new Reachability(Kind.UNKNOWN, 0, false, List.of(), Ports.UNKNOWN, Optional.empty(), List.of(), List.of());
+    public static final Reachability UNKNOWN = new Reachability(
+            Kind.UNKNOWN, 0, false, List.of(), Ports.UNKNOWN, Optional.empty(), List.of(), List.of(), List.of());
 
     /** The best way in that is confirmed. */
     public enum Kind {
@@ -83,5 +85,6 @@ public record Reachability(
         observed = List.copyOf(observed);
         introducers = List.copyOf(introducers);
         unlinked = List.copyOf(unlinked);
+        withoutUpgrade = List.copyOf(withoutUpgrade);
     }
 }

@@ -212,8 +212,14 @@ public sealed interface Event {
      * @param reason text for people
      * @param isUnsupported whether another try soon is useless: the tracker offers no signalling, or it or this machine
      *     has no address of that family
+     * @param isUpgradeLost whether the tracker got the request without its upgrade to a WebSocket, as through a proxy
      */
-    record SignallingClosed(SignalChannel channel, String reason, boolean isUnsupported) implements Event {
+    record SignallingClosed(SignalChannel channel, String reason, boolean isUnsupported, boolean isUpgradeLost)
+            implements Event {
+        public SignallingClosed(SignalChannel channel, String reason, boolean isUnsupported) {
+            this(channel, reason, isUnsupported, /* isUpgradeLost= */ false);
+        }
+
         @Override
         public void visit(Cases cases) {
             cases.signallingClosed(this);

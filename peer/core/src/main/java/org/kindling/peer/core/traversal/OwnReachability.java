@@ -8,11 +8,11 @@ import org.kindling.peer.boundary.nat.PortMapping;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.boundary.nat.SignalChannel;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.core.discovery.addressbook.Contact;
 import org.kindling.peer.core.discovery.dial.ListeningPort;
 import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.traversal.Signal;
 
 /** Judges how this peer is reached, and keeps the endpoints of its record in step. */
@@ -20,7 +20,6 @@ final class OwnReachability {
     /** A peer is called outbound only when it has been in the internet for so long. */
     private static final long VERDICT_MILLIS = 8_000;
 
-    private final long startMillis;
     private final int port;
     private final boolean isPunching;
     private final boolean hasGivenAddress;
@@ -31,16 +30,13 @@ final class OwnReachability {
     private final PortTranslation translation;
     private Optional<IpAddress> address = Optional.empty();
     private long inInternetSinceMillis = Long.MAX_VALUE;
+    /** Until then the router may have holes of an earlier run, to hosts that the address book need not have. */
+    private long oldHolesUntilMillis = Long.MIN_VALUE;
+
     private boolean hasPunchedIpv4;
     private boolean hasPunchedIpv6;
 
-    OwnReachability(
-            PeerSetup setup,
-            LocalAddress localAddress,
-            ListeningPort listeningPort,
-            Neighbours neighbours,
-            long nowMillis) {
-        this.startMillis = nowMillis;
+    OwnReachability(PeerSetup setup, LocalAddress localAddress, ListeningPort listeningPort, Neighbours neighbours) {
         this.port = setup.openPort();
         this.isPunching = setup.isPunching();
         this.hasGivenAddress = setup.reachableAt().stream()
@@ -50,6 +46,10 @@ final class OwnReachability {
         this.listeningPort = listeningPort;
         this.neighbours = neighbours;
         this.translation = new PortTranslation(port);
+    }
+
+    void restarted(long nowMillis) {
+        oldHolesUntilMillis = nowMillis + ListeningPort.HOLE_MILLIS;
     }
 
     PortTranslation translation() {
@@ -65,11 +65,8 @@ final class OwnReachability {
      * A connection has arrived that no punch explains. One from the caller's listening port proves nothing: it may have
      * passed through the hole of an earlier link, even one from before this peer's start.
      */
-    void accepted(Optional<Contact> caller, Endpoint remote, long nowMillis) {
-        boolean isFromListeningPort = caller.flatMap(Contact::record)
-                .filter(record -> record.endpoints().contains(remote))
-                .isPresent();
-        if (isFromListeningPort
+    void accepted(PeerRecord caller, Endpoint remote, long nowMillis) {
+        if (caller.endpoints().contains(remote)
                 || remote.ip()
                         .filter(from -> from.isPublic() && counts(from.isIpv4()))
                         .isEmpty()
@@ -80,8 +77,7 @@ final class OwnReachability {
                 || neighbours.all().stream()
                         .anyMatch(neighbour -> neighbour.isFromListeningPort()
                                 && neighbour.address().equals(remote.ip()))
-                || (nowMillis - startMillis < ListeningPort.HOLE_MILLIS
-                        && caller.filter(contact -> contact.lastMetMillis() > 0).isPresent());
+                || nowMillis < oldHolesUntilMillis;
         evidence.arrived(!isContacted, nowMillis);
     }
 
@@ -187,7 +183,7 @@ final class OwnReachability {
         return isOverdue ? Reachability.Kind.OUTBOUND_ONLY : Reachability.Kind.UNKNOWN;
     }
 
-    Reachability view(List<String> introducers, List<Reachability.Unlinked> unlinked, long nowMillis) {
+    Reachability view(TrackerChannels channels, List<Reachability.Unlinked> unlinked, long nowMillis) {
         List<Endpoint> observed = port == 0
                 ? List.of()
                 : localAddress.seen().stream()
@@ -200,7 +196,8 @@ final class OwnReachability {
                 observed,
                 translation.ports(),
                 evidence.mapping(),
-                introducers,
-                unlinked);
+                channels.trackers(),
+                unlinked,
+                channels.withoutUpgrade());
     }
 }

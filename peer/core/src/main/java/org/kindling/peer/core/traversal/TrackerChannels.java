@@ -57,6 +57,7 @@ final class TrackerChannels {
         private @Nullable Introducer registered;
         private List<NodeId> present = List.of();
         private int calledBackPort;
+        private boolean isUpgradeLost;
 
         long deadlineMillis() {
             if (!isOpen) {
@@ -124,6 +125,7 @@ final class TrackerChannels {
         if (state == null || !state.isOpen || state.challenged != null) {
             return false;
         }
+        state.isUpgradeLost = false;
         boolean hasPort = challenge.seenPort() != 0;
         Endpoint seen = new Endpoint(challenge.seenAddress().text(), hasPort ? challenge.seenPort() : port);
         state.challenged = new Introducer.ByTracker(channel, seen, hasPort);
@@ -148,7 +150,9 @@ final class TrackerChannels {
             state.failures = 0;
         }
         long longest = isIsolated ? ISOLATED_RETRY_MILLIS_MAX : limits.retryMillisMax();
-        long pauseMillis = event.isUnsupported()
+        state.isUpgradeLost = event.isUpgradeLost();
+        // The operator who mends the proxy looks for the effect at once.
+        long pauseMillis = event.isUnsupported() && !event.isUpgradeLost()
                 ? choices.atLeast(UNSUPPORTED_MILLIS)
                 : choices.retryMillis(state.failures++, limits.retryMillisMin(), longest);
         state.closed(nowMillis + pauseMillis);
@@ -178,6 +182,17 @@ final class TrackerChannels {
             }
         }
         return introducers;
+    }
+
+    /** The trackers that are wanted and have no registered channel, because a proxy drops the upgrade. */
+    List<String> withoutUpgrade() {
+        List<String> registered = trackers();
+        return channels.entrySet().stream()
+                .filter(entry -> isWanted && entry.getValue().isUpgradeLost)
+                .map(entry -> entry.getKey().tracker())
+                .filter(tracker -> !registered.contains(tracker))
+                .distinct()
+                .toList();
     }
 
     /** The trackers with a registered channel. */

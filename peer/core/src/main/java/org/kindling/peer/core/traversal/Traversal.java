@@ -19,6 +19,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.discovery.addressbook.Contact;
 import org.kindling.peer.core.discovery.resilience.Topology;
 import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.peer.core.discovery.task.RandomChoices;
@@ -27,6 +28,7 @@ import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.traversal.NeighbourReport;
 import org.kindling.protocol.traversal.Offer;
@@ -70,6 +72,9 @@ public final class Traversal {
     /** Of connections from or to the listening port that a punch or an observation has made. */
     private final Map<LinkId, LinkOrigin> origins = new LinkedHashMap<>();
 
+    /** Accepted connections that are judged after the handshake, which tells the listening port of the caller. */
+    private final Set<LinkId> ofUnknownCallers = new LinkedHashSet<>();
+
     private Reachability.Kind reported = Reachability.Kind.UNKNOWN;
     private boolean needsPunching;
     private boolean isSeeking;
@@ -81,8 +86,7 @@ public final class Traversal {
             Discovery discovery,
             LocalAddress localAddress,
             OfferGuard guard,
-            Outbox out,
-            long nowMillis) {
+            Outbox out) {
         RandomChoices choices = new RandomChoices(setup.random());
         this.self = NodeId.of(setup.key().publicKey());
         this.isPunching = setup.isPunching();
@@ -91,7 +95,7 @@ public final class Traversal {
         this.localAddress = localAddress;
         this.guard = guard;
         this.out = out;
-        this.own = new OwnReachability(setup, localAddress, discovery.listeningPort(), neighbours, nowMillis);
+        this.own = new OwnReachability(setup, localAddress, discovery.listeningPort(), neighbours);
         this.channels = new TrackerChannels(setup, choices);
         this.punches = new Punches(setup.limits().discovery(), discovery, choices);
         this.exchange = new OfferExchange(setup, own.translation(), punches, guard);
@@ -100,6 +104,11 @@ public final class Traversal {
                 new Rendezvous(self, discovery.book(), sessions, neighbours, plan, punches, own.translation());
         this.callBacks = new CallBacks(setup.limits().discovery().dialTimeoutMillis());
         this.sharedRouter = new SharedRouter(discovery.book(), sessions, setup.reachableAt());
+    }
+
+    /** This is not the first run of the peer. */
+    public void restarted(long nowMillis) {
+        own.restarted(nowMillis);
     }
 
     // ------------------------------------------------------------------ links
@@ -116,19 +125,34 @@ public final class Traversal {
         } else if (discovery.listeningPort().takeDial(link)) {
             origins.put(link, LinkOrigin.DIALLED);
         } else if (link.direction() == Direction.INBOUND) {
-            own.accepted(discovery.book().find(NodeId.of(event.key())), event.remote(), nowMillis);
+            record(NodeId.of(event.key()))
+                    .ifPresentOrElse(
+                            caller -> own.accepted(caller, event.remote(), nowMillis),
+                            () -> ofUnknownCallers.add(link));
             review(nowMillis);
         }
         return false;
     }
 
+    private Optional<PeerRecord> record(NodeId node) {
+        return discovery
+                .book()
+                .find(node)
+                .flatMap(Contact::record)
+                .or(() -> sessions.find(node).map(Session::record));
+    }
+
     /** A connection gets no handshake. */
     public void refused(LinkId link) {
+        ofUnknownCallers.remove(link);
         origins.remove(link);
     }
 
     /** The handshake with a member has completed. */
     public void settled(Session session, long nowMillis) {
+        if (ofUnknownCallers.remove(session.link())) {
+            own.accepted(session.record(), session.remote(), nowMillis);
+        }
         Neighbour neighbour = new Neighbour(session, origin(session), origins.containsKey(session.link()));
         if (neighbour.origin().isPunched()) {
             own.punched(neighbour);
@@ -141,6 +165,7 @@ public final class Traversal {
     /** A connection or a dial has ended, established or not. */
     public void ended(LinkId link, long nowMillis) {
         origins.remove(link);
+        ofUnknownCallers.remove(link);
         callBacks.ended(link);
         neighbours.lost(link, nowMillis).ifPresent(lost -> {
             if (lost.isFromListeningPort() && lost.origin().isPunched()) {
@@ -333,7 +358,7 @@ public final class Traversal {
         List<Reachability.Unlinked> unlinked = punches.failures(nowMillis).stream()
                 .filter(failure -> sessions.find(failure.node()).isEmpty())
                 .toList();
-        return own.view(channels.trackers(), unlinked, nowMillis);
+        return own.view(channels, unlinked, nowMillis);
     }
 
     /** A peer that knows others depends on its only link, also if that neighbour is too old to send reports. */

@@ -136,7 +136,6 @@ class TraversalTest {
     void aMomentOfTheRendezvousIsKeptWhenTheTimerFiresInTheNextPeriod() {
         LinkId link = home.linked(1);
         home.step(new Event.Disconnected(link, "gone"));
-        // Until the call no longer shows that this peer can be dialled.
         home.pass(3_600_000);
         home.pass(Rendezvous.PERIOD_MILLIS - home.now % Rendezvous.PERIOD_MILLIS);
         home.actions.clear();
@@ -229,6 +228,29 @@ class TraversalTest {
         assertThat(home.peer.view().reachability().kind()).isEqualTo(Reachability.Kind.MAPPED);
         assertThat(home.peer.view().self().endpoints()).containsExactly(mapped);
         assertThat(home.actions).contains(new Action.CloseSignalling(CHANNEL));
+    }
+
+    @Test
+    void aStrangerThatComesFromItsListeningPortIsNoSignOfAnOpenPort() {
+        register();
+
+        home.linked(1);
+        home.pass(10_000);
+
+        assertThat(home.peer.view().reachability().kind()).isEqualTo(Reachability.Kind.OUTBOUND_ONLY);
+        assertThat(home.peer.view().reachability().introducers()).containsExactly(TRACKER);
+    }
+
+    @Test
+    void aTrackerWhoseProxyDropsTheUpgradeIsNamedAndTriedUntilThatIsMended() {
+        home.step(new Event.SignallingClosed(CHANNEL, "426", /* isUnsupported= */ true, /* isUpgradeLost= */ true));
+        assertThat(home.peer.view().reachability().withoutUpgrade()).containsExactly(TRACKER);
+
+        home.pass(15_000);
+        register();
+
+        assertThat(home.peer.view().reachability().introducers()).containsExactly(TRACKER);
+        assertThat(home.peer.view().reachability().withoutUpgrade()).isEmpty();
     }
 
     @Test

@@ -51,6 +51,7 @@ import org.kindling.peer.lab.scenario.general.WithheldBlocks;
 import org.kindling.peer.lab.scenario.homes.ClubAtHome;
 import org.kindling.peer.lab.scenario.homes.HomesChangeNightly;
 import org.kindling.peer.lab.scenario.homes.HomesComeBack;
+import org.kindling.peer.lab.scenario.homes.HomesForget;
 import org.kindling.peer.lab.scenario.homes.HomesInAStar;
 import org.kindling.peer.lab.scenario.homes.HomesRestart;
 import org.kindling.peer.lab.scenario.homes.MisleadingHome;
@@ -113,6 +114,7 @@ public final class Scenarios {
             HomesRestart.afterKill(),
             HomesRestart.cleanly(),
             HomesRestart.withWrongClocks(),
+            new HomesForget(),
             RouterPairs.byTracker(),
             RouterPairs.byNeighbour(),
             HomesChangeNightly.withTracker(),

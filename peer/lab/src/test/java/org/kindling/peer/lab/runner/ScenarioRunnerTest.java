@@ -58,6 +58,7 @@ final class ScenarioRunnerTest {
                         "homes-restart",
                         "homes-restart-cleanly",
                         "homes-restart-with-wrong-clocks",
+                        "homes-lose-address-books",
                         "router-pairs",
                         "router-pairs-by-neighbour",
                         "homes-change-nightly",

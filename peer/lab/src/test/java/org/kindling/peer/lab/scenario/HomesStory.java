@@ -38,6 +38,12 @@ final class HomesStory {
         passes("homes-restart", seed, 3);
     }
 
+    /** With this seed, former neighbours come in through old holes of two kinds of routers. */
+    @Test
+    void aHomeThatLosesItsAddressBookGoesOnPunching() {
+        passes("homes-lose-address-books", 6, 4);
+    }
+
     @ParameterizedTest
     @Tag("processes")
     @CsvSource({

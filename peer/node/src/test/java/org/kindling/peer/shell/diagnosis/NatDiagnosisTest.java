@@ -227,7 +227,7 @@ final class NatDiagnosisTest {
 
     private NatSituation situation() {
         Reachability reachability = new Reachability(
-                kind, port, isPunching, observed, Reachability.Ports.KEPT, mapping, introducers, unlinked);
+                kind, port, isPunching, observed, Reachability.Ports.KEPT, mapping, introducers, unlinked, List.of());
         return new NatSituation(
                 reachability,
                 lanAddress,

@@ -272,6 +272,49 @@
   </build>
 
   <profiles>
+    <!-- In a clone, Git names the commit. Its date stands for that of the build, which so stays reproducible. -->
+    <profile>
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../../.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>commit</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="build.file" value="${project.build.outputDirectory}/META-INF/kindling-build.properties"/>
+                    <exec executable="git" dir="${project.basedir}" output="${build.file}" logError="true" failifexecutionfails="false">
+                      <arg line="log -1 --no-show-signature --format=commit=%H%ndate=%cs"/>
+                    </exec>
+                    <exec executable="git" dir="${project.basedir}" outputproperty="build.changes" logError="true" failifexecutionfails="false">
+                      <arg line="--no-optional-locks status --porcelain --untracked-files=no"/>
+                    </exec>
+                    <condition property="build.modified">
+                      <and>
+                        <isset property="build.changes"/>
+                        <length string="${build.changes}" when="greater" length="0"/>
+                      </and>
+                    </condition>
+                    <echo xmlns:if="ant:if" if:set="build.modified" file="${build.file}" append="true" message="modified=true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- mvn -Pui: the tests tagged ui, which drive Debian's chromium. -->
     <profile>
       <id>ui</id>

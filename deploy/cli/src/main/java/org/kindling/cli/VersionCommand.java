@@ -1,6 +1,8 @@
 package org.kindling.cli;
 
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.support.Printer;
+import org.kindling.peer.shell.api.answer.OwnBuild;
 import org.kindling.protocol.crypto.SignatureRule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -8,7 +10,8 @@ import picocli.CommandLine.Mixin;
 /** {@code kindling version}: versions to include in a bug report. */
 @Command(
         name = "version",
-        description = "Print the versions of Kindling and Java, and the provider that verifies signatures.",
+        description =
+                "Print the version, commit and newest rules of this build, the version of Java, and the provider that verifies signatures.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  kindling version", "  kindling version --json"})
@@ -17,7 +20,7 @@ final class VersionCommand implements Runnable {
     private Printer printer;
 
     /** The output of {@code --json}. */
-    public record Versions(String version, String java, String signatures) {}
+    public record Versions(String version, String java, String signatures, StatusAnswer.Build build) {}
 
     @Override
     public void run() {
@@ -25,10 +28,11 @@ final class VersionCommand implements Runnable {
         String java = Runtime.version() + " (" + System.getProperty("java.vendor") + ")";
         String signatures = SignatureRule.best().providerName();
         if (printer.isJson()) {
-            printer.json(new Versions(version, java, signatures));
+            printer.json(new Versions(version, java, signatures, OwnBuild.ANSWER));
             return;
         }
         printer.line("kindling    " + version);
+        printer.line("build       " + OwnBuild.ANSWER.describe());
         printer.line("java        " + java);
         printer.line("signatures  " + signatures);
     }

@@ -123,6 +123,7 @@ public final class StatusCommand implements Runnable {
             printer.line("rules     " + rules.words());
             rules.proposals().forEach(proposal -> printer.line("proposed  " + proposal.words()));
         });
+        status.build().ifPresent(build -> printer.line("build     " + build.describe()));
         printer.line("producer  " + (status.mining() ? "yes" : "no"));
         printRoles(status);
         status.load().ifPresent(load -> printer.line("load      " + load.words()));

@@ -49,7 +49,8 @@ public record StatusAnswer(
         Optional<IndexStatus> index,
         Optional<RepairLog> repairs,
         Optional<RulesAnswer> rules,
-        Optional<History> history) {
+        Optional<History> history,
+        Optional<Build> build) {
     /** The text in {@link #storage} while the disk accepts writes. */
     public static final String STORAGE_FINE = "fine";
 
@@ -61,6 +62,27 @@ public record StatusAnswer(
     /** The network of the peer. */
     public record Network(
             NetworkId id, String name, String addressPrefix, Optional<Unit> unit, Optional<Hash> fingerprint) {}
+
+    /**
+     * The program that the peer runs.
+     *
+     * @param commit absent if its sources came without one
+     * @param date of the commit, such as 2026-01-31
+     * @param modified whether the sources differed from the commit
+     * @param latestRules the newest version of the rules that it knows
+     */
+    public record Build(Optional<String> commit, Optional<String> date, boolean modified, int latestRules) {
+        private static final int SHORT_COMMIT = 7;
+
+        /** One line for people. */
+        public String describe() {
+            return commit.map(id -> id.substring(0, Math.min(SHORT_COMMIT, id.length())))
+                            .orElse("unknown commit")
+                    + date.map(day -> " of " + day).orElse("")
+                    + (modified ? ", modified" : "")
+                    + "; knows the rules up to version " + latestRules;
+        }
+    }
 
     /** How far the peer has caught up. */
     public record Sync(long height, long target, boolean caughtUp) {}

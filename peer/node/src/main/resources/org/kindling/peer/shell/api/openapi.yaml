@@ -739,6 +739,16 @@ components:
             words: {type: string}
             remedy: {type: string}
           additionalProperties: false
+        build:
+          type: object
+          description: "the program that the peer runs"
+          required: [modified, latestRules]
+          properties:
+            commit: {type: string, description: "absent if its sources came without one"}
+            date: {type: string, description: "of the commit, such as 2026-01-31"}
+            modified: {type: boolean, description: "whether the sources differed from the commit"}
+            latestRules: {type: integer, minimum: 1, description: "the newest version of the rules that it knows"}
+          additionalProperties: false
         duplicateNode:
           type: object
           description: "another peer with the same node key was noticed in the last 10 minutes, as after copying a data directory; else absent"

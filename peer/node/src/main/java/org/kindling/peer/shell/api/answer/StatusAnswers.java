@@ -58,7 +58,8 @@ public final class StatusAnswers {
                 disk.map(health -> DiskAnswers.index(health.index(), view.head().height())),
                 disk.map(health -> DiskAnswers.repairs(health.reports())),
                 Optional.of(RuleAnswers.of(view)),
-                history(view.history()));
+                history(view.history()),
+                Optional.of(OwnBuild.ANSWER));
     }
 
     private static Optional<StatusAnswer.History> history(HistoryStatus status) {

@@ -1,0 +1,37 @@
+package org.kindling.peer.shell.api.answer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Properties;
+import org.kindling.api.status.StatusAnswer;
+import org.kindling.protocol.ledger.RuleSet;
+
+/** The build of this program. Only kindling.jar names a commit, so that a new one changes no library. */
+public final class OwnBuild {
+    public static final StatusAnswer.Build ANSWER = read();
+
+    private OwnBuild() {}
+
+    private static StatusAnswer.Build read() {
+        Properties lines = new Properties();
+        try (InputStream in = OwnBuild.class.getResourceAsStream("/META-INF/kindling-build.properties")) {
+            if (in != null) {
+                lines.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new StatusAnswer.Build(
+                value(lines, "commit", "[0-9a-f]{40,64}"),
+                value(lines, "date", "[0-9-]{10}"),
+                lines.containsKey("modified"),
+                RuleSet.LATEST_VERSION);
+    }
+
+    /** Empty for a placeholder that Git has not replaced. */
+    private static Optional<String> value(Properties lines, String key, String form) {
+        return Optional.ofNullable(lines.getProperty(key)).filter(text -> text.matches(form));
+    }
+}

@@ -24,8 +24,10 @@ import org.kindling.protocol.identity.CapsuleFile;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.proof.WalletLink;
 
 /** Reads the value of {@code --join}: a capsule, also within a mail, a file with such text, or a capsule file. */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public final class CapsuleArgument {
     /** Holds the largest capsule file, and a mail with an invitation. */
     private static final int FILE_BYTES_MAX = 1 << 20;
@@ -38,16 +40,42 @@ public final class CapsuleArgument {
     }
 
     public static PeerOptions accept(PeerOptions options, String text) {
-        if (isText(text)) {
-            return acceptText(options, text, "invalid capsule");
+        return accept(options, text, content(text));
+    }
+
+    private static PeerOptions accept(PeerOptions options, String text, Optional<byte[]> content) {
+        if (link(text, content).isPresent()) {
+            throw new CommandFailed(
+                            content.isPresent() ? ExitCode.REFUSED : ExitCode.USAGE,
+                            "this is a link for a wallet, which lacks what a peer needs; open it in the browser of a phone"
+                                    + " or a computer. For a peer, an administrator runs 'kindling invite create' without"
+                                    + " --phone; in an open network, any member runs 'kindling capsule'")
+                    .because("wallet-link");
         }
+        if (content.isPresent()) {
+            return acceptFile(options, content.get(), text);
+        }
+        return isText(text)
+                ? acceptText(options, text, "invalid capsule")
+                : options.invitedBy(capsules(Capsule.SCHEME + text).get(0));
+    }
+
+    /** The text with a link for a wallet, unless it has a capsule too. */
+    private static Optional<String> link(String argument, Optional<byte[]> content) {
+        return Optional.of(content.map(TextFile::decodeLeniently).orElse(argument))
+                .filter(text -> WalletLink.isIn(text)
+                        && capsules(text).isEmpty()
+                        && capsuleFiles(text).isEmpty());
+    }
+
+    /** The file that the argument names; empty if it is the capsule or link itself. */
+    private static Optional<byte[]> content(String text) {
         // A double click selects a capsule without its scheme.
-        List<Capsule> bare = capsules(Capsule.SCHEME + text);
-        if (bare.size() == 1) {
-            return options.invitedBy(bare.get(0));
+        if (isText(text) || capsules(Capsule.SCHEME + text).size() == 1 || (WalletLink.isIn(text) && !isFile(text))) {
+            return Optional.empty();
         }
         try {
-            return acceptFile(options, SecretFile.bytes(Path.of(text), FILE_BYTES_MAX), text);
+            return Optional.of(SecretFile.bytes(Path.of(text), FILE_BYTES_MAX));
         } catch (TextFile.NotText e) {
             throw new CommandFailed(
                     ExitCode.REFUSED, "'" + text + "' does not contain a capsule: " + e.getMessage(), e);
@@ -69,7 +97,12 @@ public final class CapsuleArgument {
     }
 
     private static PeerOptions acceptText(PeerOptions options, String text, String problem) {
-        List<CapsuleFile> files = new MailedText(text).values(Capsule.SCHEME, candidate -> {
+        List<CapsuleFile> files = capsuleFiles(text);
+        return files.size() == 1 ? options.invitedBy(files.get(0)) : options.invitedBy(capsule(text, problem));
+    }
+
+    private static List<CapsuleFile> capsuleFiles(String text) {
+        return new MailedText(text).values(Capsule.SCHEME, candidate -> {
             try {
                 return Optional.of(IdentityReader.capsuleFile(
                         Base64.getUrlDecoder().decode(candidate.substring(Capsule.SCHEME.length()))));
@@ -77,7 +110,6 @@ public final class CapsuleArgument {
                 return Optional.empty();
             }
         });
-        return files.size() == 1 ? options.invitedBy(files.get(0)) : options.invitedBy(capsule(text, problem));
     }
 
     private static PeerOptions acceptFile(PeerOptions options, byte[] content, String name) {
@@ -111,10 +143,16 @@ public final class CapsuleArgument {
         return accept(PeerOptions.in(Path.of(".")), text).capsule().orElseThrow();
     }
 
-    /** The part of a capsule that admits members; fails if there is none. */
+    /** The part of a capsule or of a link for a wallet that admits members; fails if there is none. */
     public static Invitation invitationIn(String text) {
-        return read(text)
-                .invitation()
+        Optional<byte[]> content = content(text);
+        Optional<String> link = link(text, content);
+        if (link.isPresent()) {
+            return WalletLinks.invitationIn(link.get());
+        }
+        return accept(PeerOptions.in(Path.of(".")), text, content)
+                .capsule()
+                .flatMap(Capsule::invitation)
                 .orElseThrow(() -> new CommandFailed(ExitCode.REFUSED, "this capsule contains no invitation"));
     }
 

@@ -17,8 +17,10 @@ import org.kindling.cli.option.HttpsOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.peer.PeerCommand;
 import org.kindling.cli.settings.Settings;
+import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.Await;
@@ -91,7 +93,7 @@ final class FirstStart {
     private boolean isOnlySetUp;
 
     @Option(names = "--lan", description = "Find peers in the local network, and be found there.")
-    private boolean isLan;
+    private @Nullable Boolean isLan;
 
     @Option(names = "--json", description = "Print one JSON object when ready, that of 'kindling peer'.")
     private boolean isJson;
@@ -99,6 +101,9 @@ final class FirstStart {
     /** Rejects wrong options before anything is created. */
     void check() {
         https.arguments();
+        if (!https.isGiven()) {
+            IgnoredOption.warn(command, "--accept-terms", "it belongs to --https NAME");
+        }
     }
 
     Path directory() {
@@ -109,8 +114,9 @@ final class FirstStart {
         return publicListen != null || https.isGiven();
     }
 
+    /** Whether this start or an earlier one has named the address for other peers. */
     boolean hasAddress() {
-        return listen != null;
+        return listen != null || new StoredOptions(directory()).value("listen").isPresent();
     }
 
     boolean isOnlySetUp() {
@@ -128,6 +134,29 @@ final class FirstStart {
      * @param steps runs once the peer does, and returns what its user may do next
      */
     int runPeer(List<String> arguments, Function<RunningPeer, List<String>> steps) {
+        List<String> line = peerLine(arguments);
+        CommandLine root = commandLine(line);
+        peer(root).then(isOnlySetUp ? running -> onceMember(running, steps.apply(running)) : steps);
+        return root.execute(line.toArray(String[]::new));
+    }
+
+    /** Fails if the peer could not start, as far as that shows without a network. */
+    void checkPeer(List<String> arguments) {
+        List<String> line = peerLine(arguments);
+        CommandLine root = commandLine(line);
+        root.parseArgs(line.toArray(String[]::new));
+        peer(root).check();
+    }
+
+    private PeerCommand peer(CommandLine root) {
+        PeerCommand peer = subcommand(root, "peer").getCommand();
+        if (isOnlySetUp) {
+            peer.onlySetUp();
+        }
+        return peer;
+    }
+
+    List<String> peerLine(List<String> arguments) {
         List<String> line = new ArrayList<>(List.of("peer", "--remember"));
         line.addAll(arguments);
         if (!directory.isDefault()) {
@@ -151,19 +180,13 @@ final class FirstStart {
         if (publicUrl != null) {
             line.add("--public-url=" + publicUrl);
         }
-        if (isLan) {
-            line.add("--lan");
+        if (isLan != null) {
+            line.add("--lan=" + isLan);
         }
         if (isJson) {
             line.add("--json");
         }
-        CommandLine root = commandLine(line);
-        PeerCommand peer = subcommand(root, "peer").getCommand();
-        peer.then(isOnlySetUp ? running -> onceMember(running, steps.apply(running)) : steps);
-        if (isOnlySetUp) {
-            peer.onlySetUp();
-        }
-        return root.execute(line.toArray(String[]::new));
+        return line;
     }
 
     /** Rationale: later starts have no invitation. */

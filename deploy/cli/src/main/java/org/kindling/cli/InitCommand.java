@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.network.UnitOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.support.CommandFailed;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling init}: {@code network create} with the defaults for a club, then {@code peer}. */
+@Service(Service.Kind.SINGLE)
 @Command(
         name = "init",
         description = {
@@ -73,16 +75,21 @@ final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        start.check();
         Path keys = out == null ? Path.of(name) : out;
         List<String> trackerOptions =
                 trackers.stream().map(url -> "--tracker=" + url).toList();
-        start.check();
+        List<String> peer = new ArrayList<>(trackerOptions);
+        if (!start.hasAddress() && (isOnServer || !DirectoryProbe.hasRun(start.directory()))) {
+            peer.add("--listen=" + (isOnServer ? SERVER_ADDRESS : "auto"));
+        }
         requireNoOtherNetwork(keys);
         boolean isNew = !Files.exists(keys.resolve(NetworkFiles.SPEC_FILE));
         if (isOnServer) {
             requireFitForServer(keys, isNew);
         }
         if (isNew) {
+            start.checkPeer(peer);
             List<String> create = new ArrayList<>(List.of(
                     "network",
                     "create",
@@ -107,12 +114,7 @@ final class InitCommand implements Callable<Integer> {
                     .message(
                             "the words of the administrators were shown at the first start; without them, found the club again with another --out and --data");
         }
-        List<String> peer =
-                new ArrayList<>(List.of("--network=" + keys, "--validator=" + StakeNetwork.keyFile(keys, 1)));
-        peer.addAll(trackerOptions);
-        if (!start.hasAddress() && !DirectoryProbe.hasRun(start.directory())) {
-            peer.add("--listen=" + (isOnServer ? SERVER_ADDRESS : "auto"));
-        }
+        peer.addAll(List.of("--network=" + keys, "--validator=" + StakeNetwork.keyFile(keys, 1)));
         return start.runPeer(peer, running -> {
             Founding.nameTreasury(keys, running.node(), start);
             List<String> lines = new ArrayList<>(List.of(""));
@@ -134,6 +136,7 @@ final class InitCommand implements Callable<Integer> {
                     ExitCode.REFUSED,
                     "'" + keys + "' has the keys of another network; choose another directory with --out DIR");
         }
+        created.ifPresent(network -> unit.requireSame(network, keys));
         Optional<NetworkSpec> running = SpecFile.read(start.directory());
         if (running.isPresent() && !running.equals(created)) {
             throw new CommandFailed(
@@ -189,7 +192,7 @@ final class InitCommand implements Callable<Integer> {
                         + start.dataOption(),
                 "  stay always on     kindling move SERVER --admin-key " + founder + start.dataOption(),
                 "After a move to a small server, this computer may be switched off.",
-                "Keep a copy of " + ShellWord.of(keys)
-                        + " in a safe place: its keys own all units and administer the network.");
+                "Keep " + ShellWord.of(keys)
+                        + " or a copy of it in a safe place: its keys own all units and administer the network.");
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling join}: {@code peer --join} with stored options. */
+@Service(Service.Kind.SINGLE)
 @Command(
         name = "join",
         description = "Join a network by invitation, and run a peer until Ctrl-C or 'kindling stop'.",
@@ -48,6 +50,7 @@ final class JoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        start.check();
         if (earlier != null) {
             copyKey(earlier, start.directory());
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.cli.lifecycle.KindlingProcess;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.localnet.UpCommand;
 import org.kindling.cli.option.DirectoryOption;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "stop",
         description = {
-            "Stop a peer, a host, or a network of 'kindling up', and wait until it has ended.",
+            "Stop the peer, tracker, host or local network of a data directory, and wait until it has ended.",
             "It shuts down as after Ctrl-C. Stopping what is not running is no error."
         },
         mixinStandardHelpOptions = true,
@@ -37,8 +38,6 @@ import picocli.CommandLine.Mixin;
         footer = {"  kindling stop", "  kindling stop --data me", "  kindling stop --data net --timeout 120"})
 final class StopCommand implements Runnable {
     private static final Duration BEFORE_SIGNAL = Duration.ofSeconds(2);
-    private static final List<String> SERVICES = List.of("peer", "tracker", "host");
-    private static final String UP = "up";
 
     @Mixin
     private Printer printer;
@@ -107,35 +106,48 @@ final class StopCommand implements Runnable {
         if (command.isEmpty() || command.startsWith("@")) {
             return Optional.empty();
         }
-        if (SERVICES.contains(command)) {
+        if (holder.filter(process -> runs(process, Service.Kind.SINGLE)).isPresent()) {
             return holder;
         }
+        throw shared(directory, holder.orElseThrow());
+    }
+
+    private static boolean runs(KindlingProcess process, Service.Kind kind) {
+        return TopCommand.named(process.command()).flatMap(TopCommand::service).equals(Optional.of(kind));
+    }
+
+    private static CommandFailed shared(Path directory, KindlingProcess holder) {
         Path network = directory.toAbsolutePath().normalize().resolveSibling("");
-        throw new CommandFailed(
+        return new CommandFailed(
                         ExitCode.REFUSED,
-                        "'" + directory + "' is used by 'kindling " + command + "' (process "
-                                + holder.orElseThrow().handle().pid() + "), not by a peer of its own; "
-                                + (command.equals(UP)
+                        "'" + directory + "' is used by 'kindling " + holder.command() + "' (process "
+                                + holder.handle().pid() + "), not by a peer of its own; "
+                                + (runs(holder, Service.Kind.NETWORK)
                                         ? "stop the whole network: kindling stop --data " + ShellWord.of(network)
                                         : "end that command with Ctrl-C"))
                 .because("shared-process");
     }
 
-    /** The process of {@code up}: it has one of the locks, or has started a peer that has one. */
+    /** The process of a local network: it has one of the locks, or has started a peer that has one. */
     private static Optional<KindlingProcess> up(List<Path> locked) {
         List<KindlingProcess> holders = locked.stream()
                 .flatMap(directory -> KindlingProcess.holding(directory).stream())
                 .toList();
         Optional<KindlingProcess> up = holders.stream()
                 .flatMap(holder -> Stream.concat(Stream.of(holder), holder.parent().stream()))
-                .filter(process -> process.command().equals(UP))
+                .filter(process -> runs(process, Service.Kind.NETWORK))
                 .findFirst();
-        if (up.isEmpty() && !holders.isEmpty() && holders.get(0).command().equals("peer")) {
+        if (up.isEmpty() && !holders.isEmpty() && runs(holders.get(0), Service.Kind.SINGLE)) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "these peers were not started by 'kindling up'; stop each one: kindling stop --data "
                                     + ShellWord.of(locked.get(0)))
                     .because("separate-peers");
+        }
+        if (up.isEmpty()
+                && !holders.isEmpty()
+                && TopCommand.named(holders.get(0).command()).isPresent()) {
+            throw shared(locked.get(0), holders.get(0));
         }
         return up;
     }
@@ -165,7 +177,7 @@ final class StopCommand implements Runnable {
 
     private static void send(StopRequest request) {
         try {
-            // An older 'up' has no directory of its own.
+            // A demonstration, a show and an older 'up' have no directory of their own.
             if (Files.isDirectory(request.directory())) {
                 request.send();
             }

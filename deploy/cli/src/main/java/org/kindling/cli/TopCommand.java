@@ -10,6 +10,7 @@ import org.kindling.cli.host.HostCommand;
 import org.kindling.cli.install.ManPagesCommand;
 import org.kindling.cli.install.ShareClassesCommand;
 import org.kindling.cli.lab.LabCommand;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.localnet.CompareCommand;
 import org.kindling.cli.localnet.DemoCommand;
 import org.kindling.cli.localnet.ShowCommand;
@@ -129,9 +130,14 @@ enum TopCommand {
         };
     }
 
-    /** Whether it runs until it is stopped, and logs its work. */
+    /** Empty unless it can run until it is stopped. */
+    Optional<Service.Kind> service() {
+        return Optional.ofNullable(type().getAnnotation(Service.class)).map(Service::value);
+    }
+
+    /** Whether it runs one peer or tracker, and logs its work. */
     boolean isService() {
-        return this == PEER || this == TRACKER || this == HOST || this == INIT || this == JOIN;
+        return service().equals(Optional.of(Service.Kind.SINGLE));
     }
 
     /** Whether it only sends requests to the API of a peer. */

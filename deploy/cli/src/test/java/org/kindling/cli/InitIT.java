@@ -4,23 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
 /** {@code kindling init} and {@code kindling join}, as the README uses them. */
 @Tag("processes")
 final class InitIT {
+    private static final String TRACKER = "http://127.0.0.1:" + FreePort.take();
+
     @TempDir
     private Path directory;
 
     @Test
     void aMemberJoinsARestingClubAndBothResumeWithoutOptions() throws Exception {
-        try (Kindling founder = init("club")) {
+        try (Kindling founder = init("club", "--tracker", TRACKER)) {
             founder.ready();
             Kindling.ask(
                     directory,
@@ -33,7 +39,8 @@ final class InitIT {
                     "--save",
                     "anna.txt",
                     "--json");
-            try (Kindling anna = Kindling.start(directory, "join", "anna.txt", "--data", "anna", "--json")) {
+            try (Kindling anna = Kindling.start(
+                    directory, "join", "anna.txt", "--data", "anna", "--listen", "127.0.0.1:0", "--json")) {
                 anna.ready();
                 Patience.until("Anna is a member of a resting network", () -> {
                     JsonNode status = Kindling.api(directory.resolve("anna")).read("/v1/status");
@@ -42,6 +49,7 @@ final class InitIT {
                 });
             }
         }
+        assertThat(Kindling.run(directory, "options", "--data", "anna").out()).contains(TRACKER);
         try (Kindling again = Kindling.start(directory, "peer", "--data", "me", "--json")) {
             assertThat(again.ready().has("validator")).isTrue();
             Kindling.ask(
@@ -100,11 +108,55 @@ final class InitIT {
         }
     }
 
+    @Test
+    void thePeerRunsWithoutTheFolderOfTheKeysAndStillNoticesARestoredDirectory() throws Exception {
+        try (Kindling founder = init("club")) {
+            founder.ready();
+            ask("wallet send club/founder.wallet --to founder=1 --wait final");
+            assertThat(ask("status").at("/build/latestRules").asInt()).isEqualTo(RuleSet.LATEST_VERSION);
+            assertThat(ask("status").path("build"))
+                    .isEqualTo(Kindling.ask(directory, "version", "--json").path("build"));
+            founder.interrupt();
+        }
+        Files.move(directory.resolve("club"), directory.resolve("safe"));
+        assertThat(new ProcessBuilder("cp", "-a", "me", "old")
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+
+        try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+            peer.ready();
+            ask("wallet send safe/founder.wallet --to founder=1 --wait final");
+            peer.interrupt();
+        }
+
+        Files.move(directory.resolve("me"), directory.resolve("lost"));
+        Files.move(directory.resolve("old"), directory.resolve("me"));
+        assertThat(Kindling.run(directory, "peer", "--data", "me").err()).contains("second history");
+        Files.move(directory.resolve("safe"), directory.resolve("club"));
+        assertThat(Kindling.run(directory, "peer", "--data", "me").err())
+                .as("with the wallet back, whose own history is as old as the directory")
+                .contains("second history");
+
+        Files.move(directory.resolve("club"), directory.resolve("safe"));
+        assertThat(Kindling.run(directory, "peer", "--data", "lost").err())
+                .as("without any copy of the key")
+                .contains("--validator FILE --remember")
+                .doesNotContain("wallet new");
+        try (Kindling peer = Kindling.start(
+                directory, "peer --data lost --validator safe/validator-1.wallet --remember --json".split(" ", -1))) {
+            assertThat(peer.ready().at("/validator/share").asDouble()).isEqualTo(1);
+        }
+    }
+
     private JsonNode ask(String line) throws Exception {
         return Kindling.ask(directory, (line + " --data me --json").split(" ", -1));
     }
 
-    private Kindling init(String name) throws IOException {
-        return Kindling.start(directory, "init", name, "--data", "me", "--listen", "127.0.0.1:0", "--json");
+    private Kindling init(String name, String... options) throws IOException {
+        List<String> line = new ArrayList<>(List.of("init", name, "--data", "me", "--listen", "127.0.0.1:0", "--json"));
+        line.addAll(List.of(options));
+        return Kindling.start(directory, line.toArray(String[]::new));
     }
 }

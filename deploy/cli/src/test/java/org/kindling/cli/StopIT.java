@@ -8,6 +8,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,13 +81,46 @@ final class StopIT {
     }
 
     @Test
-    void trackerStops() throws Exception {
-        try (Kindling tracker =
-                Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--data", "t", "--json")) {
-            tracker.ready();
+    void eachServiceWithADirectoryOfItsOwnStops() throws Exception {
+        createNetwork();
+        Map<TopCommand, String> lines = new LinkedHashMap<>();
+        lines.put(TopCommand.INIT, "club");
+        lines.put(TopCommand.JOIN, "ben.txt");
+        lines.put(TopCommand.PEER, "--network v");
+        lines.put(TopCommand.TRACKER, "");
+        lines.put(TopCommand.HOST, "--tracker-listen 127.0.0.1:0 --network v");
+        assertThat(TopCommand.installed())
+                .filteredOn(TopCommand::isService)
+                .as("the services, each of which needs a line here")
+                .hasSameElementsAs(lines.keySet());
+        Map<TopCommand, Kindling> running = new LinkedHashMap<>();
+        try {
+            for (TopCommand service : lines.keySet()) {
+                String line = service.word() + " --data " + service.word() + " --listen 127.0.0.1:0 --json "
+                        + lines.get(service);
+                running.put(service, Kindling.start(directory, line.strip().split(" ", -1)));
+                if (service == TopCommand.INIT) {
+                    running.get(service).ready();
+                    Kindling.ask(
+                            directory,
+                            "invite create --admin-key club/founder.wallet --data init --save ben.txt --json"
+                                    .split(" ", -1));
+                }
+            }
+            for (Kindling process : running.values()) {
+                process.ready();
+            }
 
-            assertThat(stop(directory.resolve("t")).exitCode()).isZero();
-            assertThat(tracker.end().exitCode()).isZero();
+            for (TopCommand service : running.keySet()) {
+                CommandOutput output = stop(directory.resolve(service.word()));
+
+                assertThat(output.exitCode()).as(output.err()).isZero();
+                assertThat(running.get(service).end().exitCode())
+                        .as(service.word())
+                        .isZero();
+            }
+        } finally {
+            running.values().forEach(Kindling::close);
         }
     }
 

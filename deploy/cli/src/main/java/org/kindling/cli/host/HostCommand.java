@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
@@ -13,18 +16,18 @@ import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.VerboseOption;
 import org.kindling.cli.peer.PeerService;
 import org.kindling.cli.peer.StartReport;
+import org.kindling.cli.settings.Settings;
+import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.tracker.TrackerOption;
-import org.kindling.files.DirectoryLock;
 import org.kindling.files.Draft;
 import org.kindling.files.FileFailure;
-import org.kindling.files.NewerFormat;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.SpecUnavailableException;
-import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.tracker.Tracker;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kindling host}: runs a tracker, and beside it a peer that members behind any router can dial. */
+@Service(Service.Kind.SINGLE)
 @Command(
         name = "host",
         description = {
@@ -108,8 +112,10 @@ public final class HostCommand implements Runnable {
         if (told.isPresent() && peerAt.port() == 0 && options.advertised().isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "--public-address needs a port other than 0 in --listen");
         }
-        prepare(data);
+        // A peer refuses a directory that others can read, once it has the files of the tracker.
+        PeerService.prepare(data);
         Printer printer = new Printer(spec);
+        warnAboutIgnored(options, printer);
         TrackerOption.Place place =
                 new TrackerOption.Place(DirectoryProbe.trackerOf(data), trackerAt, "--tracker-listen");
         tracker.run(place, printer, running -> {
@@ -128,16 +134,21 @@ public final class HostCommand implements Runnable {
         });
     }
 
-    /** Rationale: a peer refuses a directory that others can read, once it has the files of the tracker. */
-    private static void prepare(Path data) {
-        DirectoryProbe.rejectFile(data);
-        DirectoryProbe.rejectForbidden(data);
-        try {
-            PeerFiles.open(data, report -> {}).close();
-        } catch (DirectoryLock.InUse | NewerFormat e) {
-            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + FileFailure.reason(e), e);
+    private void warnAboutIgnored(PeerOptions options, Printer printer) {
+        if (hasNetwork(options)) {
+            peer.warnAboutIgnored(spec);
+        } else {
+            Stream.concat(
+                            Stream.of("--listen"),
+                            Objects.requireNonNull(spec.mixins().get("peer")).options().stream()
+                                    .map(Settings::name))
+                    .forEach(option ->
+                            IgnoredOption.warn(spec, option, "the host runs no peer without --join or --network"));
+        }
+        StoredOptions stored = new StoredOptions(options.directory());
+        if (stored.exists()) {
+            printer.message("warning: only 'kindling peer' reads the options in '" + stored.file()
+                    + "'; give those that the host needs on its command line");
         }
     }
 
@@ -176,7 +187,7 @@ public final class HostCommand implements Runnable {
         String reported = "";
         do {
             try {
-                peer.run(options, running -> {
+                peer.run(options, spec, running -> {
                     OwnListing.keep(running.node(), own);
                     announce(peer.report(running, options, printer), url, options.directory(), printer);
                 });

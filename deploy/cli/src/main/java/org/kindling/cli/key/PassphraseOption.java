@@ -65,6 +65,11 @@ public final class PassphraseOption {
         return NodeKey.isEncrypted(data) ? Optional.of(readNodeKey(NodeKey.file(data))) : Optional.empty();
     }
 
+    /** Whether a key has needed the file of this option. */
+    public boolean hasReadFile() {
+        return content != null;
+    }
+
     private KeyPair decrypt(Path locked, EncryptedSeed seed) {
         return passphrase(locked)
                 .open(seed, outdated -> warn(locked, outdated))

@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeOption;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kindling demo}: shows that a network survives the loss of its tracker. */
+@Service(Service.Kind.NETWORK)
 @Command(
         name = "demo",
         description = {

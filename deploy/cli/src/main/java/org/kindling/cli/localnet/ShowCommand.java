@@ -6,11 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.Directories;
@@ -20,9 +23,12 @@ import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.shell.Facilities;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code kindling show}: compares live networks under the same failures, on a page. */
+@Service(Service.Kind.NETWORK)
 @Command(
         name = "show",
         description = {
@@ -42,6 +48,9 @@ import picocli.CommandLine.Option;
 public final class ShowCommand implements Runnable {
     private static final int PEERS_MAX = 50;
     private static final long SLOT_MILLIS_MIN = 1_000;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private Printer printer;
@@ -92,6 +101,10 @@ public final class ShowCommand implements Runnable {
         }
         HostPort at = HostPort.parse(listen, "--listen");
         Optional<Integer> firstAtHome = firstAtHome();
+        if (only == Design.CLIENT_SERVER) {
+            Stream.of("--homes", "--reachable")
+                    .forEach(option -> IgnoredOption.warn(spec, option, "the members of a server run no peers"));
+        }
         boolean isOpenToOthers = !isLoopback(at.host()) && !hasHomes;
         List<Design> designs = only == null ? new DesignNames.Shown().designs() : List.of(only);
         int peerCount = designs.stream()

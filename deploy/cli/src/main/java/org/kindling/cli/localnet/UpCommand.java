@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.Failures;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.network.ConsensusOption;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kindling up}: runs a tracker and peers on this machine. */
+@Service(Service.Kind.NETWORK)
 @Command(
         name = "up",
         description = {

@@ -75,6 +75,10 @@ final class InviteOption {
                         .toList();
     }
 
+    boolean leavesOutTrackers() {
+        return trackers != null && trackers().size() < trackers.size();
+    }
+
     private static boolean isUrl(String text) {
         try {
             return !url(text).contains(",");

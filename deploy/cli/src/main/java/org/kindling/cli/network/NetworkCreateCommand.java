@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.CapsuleAdvice;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.support.Count;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
@@ -27,8 +29,10 @@ import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code kindling network create}: writes the network spec and the keys of the founder, the validators and the
@@ -58,6 +62,9 @@ public final class NetworkCreateCommand implements Runnable {
     private static final long DEV_UNITS = 1_000_000_000L;
     /** Enough to pay the fees of many recovery transactions, and too little to be worth stealing. */
     private static final long OPERATOR_UNITS = 1_000;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private Printer printer;
@@ -152,6 +159,7 @@ public final class NetworkCreateCommand implements Runnable {
         stake.requireValidators(consensus);
         profile.check(stake.validators(consensus));
         invite.check(profile);
+        warnAboutIgnored();
         KeyPair founder = founders.newAdmin();
         NetworkKeys keys = new NetworkKeys(
                 founder,
@@ -175,6 +183,20 @@ public final class NetworkCreateCommand implements Runnable {
         Optional<Capsule> invitation = invite.create(network, founder);
         print(network, keys, invitation.map(Capsule::text));
         invitation.flatMap(CapsuleAdvice::warning).ifPresent(printer::message);
+    }
+
+    private void warnAboutIgnored() {
+        if (profile.hasMembers()) {
+            IgnoredOption.warn(spec, "--min-stake", "the administrators appoint the validators, without a stake");
+            if (invite.leavesOutTrackers()) {
+                printer.message("warning: " + NetworkFiles.FOUNDERS_FILE + " names only the first "
+                        + Capsule.TRACKERS_MAX + " of --tracker that are valid URLs without a personal key");
+            }
+        } else {
+            Stream.of("--admins", "--admins-needed", "--tracker")
+                    .forEach(option -> IgnoredOption.warn(
+                            spec, option, "this network is open; it belongs to --profile private or community"));
+        }
     }
 
     private NetworkSpec onStake(NetworkKeys keys, List<NetworkSpec.Allocation> allocations) {

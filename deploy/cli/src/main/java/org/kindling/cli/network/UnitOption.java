@@ -1,9 +1,11 @@
 package org.kindling.cli.network;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -16,7 +18,7 @@ public final class UnitOption {
             paramLabel = "SYMBOL",
             converter = LedgerText.class,
             description = "Symbol of amounts, such as EUR (default: none).")
-    private String symbol = "";
+    private @Nullable String symbol;
 
     @Option(
             names = "--decimals",
@@ -27,13 +29,32 @@ public final class UnitOption {
 
     /** The same choice for another command line. */
     public List<String> arguments(int defaultDecimals) {
-        return List.of("--unit=" + symbol, "--decimals=" + (decimals == null ? defaultDecimals : decimals));
+        return List.of("--unit=" + symbol(), "--decimals=" + (decimals == null ? defaultDecimals : decimals));
+    }
+
+    /** Rejects a symbol or decimals that differ from those of the existing network. */
+    public void requireSame(NetworkSpec existing, Path directory) {
+        Unit unit = existing.unit();
+        if ((symbol != null && !symbol.equals(unit.symbol())) || (decimals != null && decimals != unit.decimals())) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the network in '" + directory + "' was founded with "
+                                    + (unit.symbol().isEmpty() ? "no unit" : "the unit " + unit.symbol()) + " and "
+                                    + Count.of(unit.decimals(), "decimal")
+                                    + ", which can never be changed; leave out --unit and --decimals, or found another"
+                                    + " one with a new --out DIR and --data DIR")
+                    .because("other-unit");
+        }
+    }
+
+    private String symbol() {
+        return symbol == null ? "" : symbol;
     }
 
     NetworkSpec applyTo(NetworkSpec network) {
         Unit unit;
         try {
-            unit = new Unit(symbol, decimals == null ? 0 : decimals);
+            unit = new Unit(symbol(), decimals == null ? 0 : decimals);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "--unit, --decimals: " + e.getMessage(), e);
         }

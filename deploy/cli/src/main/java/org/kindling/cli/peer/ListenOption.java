@@ -74,8 +74,8 @@ final class ListenOption {
             PeerOptions hidden = named.map(at -> at(given, at, false)).orElseGet(given::notListening);
             return unstored(
                     hidden.traversing(new NatOptions(/* isPunching= */ false, /* isMapping= */ false)),
-                    isAskedToMap,
-                    "warning: --map-port has no effect with --proxy");
+                    isAskedToMap || Boolean.TRUE.equals(isPunching) || AUTO.equals(listen),
+                    "warning: --map-port, --punch and --listen auto have no effect with --proxy");
         }
         if (named.isPresent()) {
             boolean isLoopback = new Endpoint(named.get().host(), 1).isLoopback();

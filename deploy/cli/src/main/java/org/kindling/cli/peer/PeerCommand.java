@@ -1,7 +1,9 @@
 package org.kindling.cli.peer;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
@@ -12,6 +14,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.protocol.identity.Capsule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kindling peer}: runs one peer. */
+@Service(Service.Kind.SINGLE)
 @Command(
         name = "peer",
         description = {
@@ -79,19 +83,25 @@ public final class PeerCommand implements Runnable {
     /** Stops the peer once it was reported as ready. It serves no wallets, whose port may be that of a service. */
     public void onlySetUp() {
         isOnlySetUp = true;
+        service.withoutWallets();
+    }
+
+    /** Fails if an option is wrong, or if the directory or a port cannot be used. Needs no network. */
+    public void check() {
+        service.check(listening
+                .choose(service.optionsWithoutNetwork(directory.directory()), service.isProxied())
+                .options());
     }
 
     @Override
     public void run() {
         verbosity.apply();
         Printer printer = new Printer(spec);
-        if (isOnlySetUp) {
-            service.withoutWallets();
-        }
+        service.warnAboutIgnored(spec);
         PeerOptions given = service.options(directory.directory());
         ListenOption.Choice choice = listening.choose(given, service.isProxied());
         try {
-            service.run(choice.options(), peer -> ready(peer, choice, printer));
+            service.run(choice.options(), spec, peer -> ready(peer, choice, printer));
         } catch (CommandFailed e) {
             // After a late failure the next start is no longer the first.
             if (!choice.settings().isEmpty() && DirectoryProbe.hasRun(given.directory())) {
@@ -105,6 +115,8 @@ public final class PeerCommand implements Runnable {
         StoredOptions stored = new StoredOptions(peer.directory());
         if (isRemembering) {
             stored.remember(spec, warning -> printer.message("warning: " + warning));
+            stored.add(
+                    Map.of(), choice.options().capsule().map(Capsule::trackers).orElse(List.of()));
         }
         choice.store(stored);
         if (isRemembering) {

@@ -1,5 +1,7 @@
 package org.kindling.cli.peer;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -10,15 +12,18 @@ import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.PublicOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.InheritanceFile;
 import org.kindling.files.DirectoryLock;
+import org.kindling.files.FileFailure;
 import org.kindling.files.NewerFormat;
 import org.kindling.http.AllowedOrigins;
 import org.kindling.localnet.process.Await;
@@ -30,11 +35,13 @@ import org.kindling.peer.boundary.TrackerService;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.api.wallet.PublicOptions;
+import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of a peer apart from its directory and its port, and the peer that they describe. */
@@ -115,11 +122,45 @@ public final class PeerService {
         return seeds.isProxied();
     }
 
-    /** Runs the peer until the process is asked to end. */
-    public void run(PeerOptions options, Consumer<RunningPeer> whenReady) {
-        Optional<ValidatorKey> key = production.openKey();
+    /** Warns about options that others leave without an effect. */
+    public void warnAboutIgnored(CommandSpec command) {
+        seeds.warnAboutIgnored(command);
+        if (wallets.options().flatMap(PublicOptions::acme).isEmpty()) {
+            IgnoredOption.warn(command, "--accept-terms", "it belongs to --https NAME");
+        }
+    }
+
+    /** Creates a data directory, or checks that a peer can use it. */
+    public static void prepare(Path data) {
+        DirectoryProbe.rejectFile(data);
+        DirectoryProbe.rejectForbidden(data);
         try {
-            serve(production.addTo(options, key), whenReady);
+            PeerFiles.open(data, report -> {}).close();
+        } catch (DirectoryLock.InUse | NewerFormat e) {
+            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, "'" + data + "' cannot be used: " + FileFailure.reason(e), e);
+        }
+    }
+
+    void check(PeerOptions options) {
+        if (Files.exists(options.directory())) {
+            prepare(options.directory());
+        }
+        DirectoryProbe.rejectForbidden(options.directory());
+        try {
+            RunningPeer.requireFreePorts(
+                    options, apiAddress(), wallets.options().filter(given -> servesWallets));
+        } catch (StartFailed e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Runs the peer until the process is asked to end. */
+    public void run(PeerOptions options, CommandSpec command, Consumer<RunningPeer> whenReady) {
+        Optional<ValidatorKey> key = production.openKey(options.directory(), command);
+        try {
+            serve(production.addTo(options, key), command, whenReady);
         } finally {
             key.ifPresent(ValidatorKey::close);
         }
@@ -130,10 +171,10 @@ public final class PeerService {
         return new StartReport(peer, options, production, printer);
     }
 
-    private void serve(PeerOptions locked, Consumer<RunningPeer> whenReady) {
+    private void serve(PeerOptions locked, CommandSpec command, Consumer<RunningPeer> whenReady) {
         Path data = locked.directory();
         StartCheck.requireNetwork(locked).ifPresent(production::requireSupported);
-        PeerOptions options = production.unlock(locked);
+        PeerOptions options = production.unlock(locked, command);
         ApiAddress apiAddress = apiAddress();
         Optional<PublicOptions> forWallets = wallets.options();
         if (isProxied() && forWallets.flatMap(PublicOptions::acme).isPresent()) {
@@ -184,7 +225,7 @@ public final class PeerService {
 
     /** The options of a peer in this directory, which listens on loopback and makes no blocks yet. */
     public PeerOptions options(Path directory) {
-        PeerOptions options = PeerOptions.in(directory).seeking(seeds.seeds()).serving(service());
+        PeerOptions options = optionsWithoutNetwork(directory);
         if (network != null) {
             options = options.of(NetworkFiles.read(network));
             Optional<Path> founders = join == null ? NetworkFiles.foundersInvitation(network) : Optional.empty();
@@ -197,6 +238,11 @@ public final class PeerService {
             options = CapsuleArgument.accept(options, join);
             requireSameNetwork(given, options.capsule());
         }
+        return options;
+    }
+
+    PeerOptions optionsWithoutNetwork(Path directory) {
+        PeerOptions options = PeerOptions.in(directory).seeking(seeds.seeds()).serving(service());
         if (trackers != null) {
             options = options.asking(
                     trackers.stream().map(PeerService::trackerUrl).toList());

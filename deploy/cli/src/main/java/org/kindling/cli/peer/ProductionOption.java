@@ -3,16 +3,22 @@ package org.kindling.cli.peer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.KeptKey;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.peer.boundary.PeerView;
@@ -24,6 +30,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Options of a peer that makes blocks: as a miner or with the key of a validator. */
@@ -53,8 +60,11 @@ public final class ProductionOption {
                     + " address, or the peer's own).")
     private @Nullable String rewardTo;
 
+    /** The wallet of {@code --validator} or, if that was moved away, its copy; then the other of the two, if any. */
+    private List<Path> wallets = List.of();
+
     /** Opens the key of the validator, if one is given; the caller closes it. */
-    public Optional<ValidatorKey> openKey() {
+    public Optional<ValidatorKey> openKey(Path data, CommandSpec command) {
         if (validator != null
                 && (NodeKeyFile.isNamed(validator)
                         || Files.isDirectory(validator)
@@ -64,12 +74,48 @@ public final class ProductionOption {
                     "--validator takes a wallet, and '" + validator
                             + "' is the key of a peer; leave --validator out: a peer that administrators have appointed votes with its own key");
         }
-        return validator == null ? Optional.empty() : Optional.of(ValidatorKey.open(validator, passphrase));
+        if (validator == null) {
+            return Optional.empty();
+        }
+        wallets = wallets(validator, data, command);
+        return Optional.of(ValidatorKey.open(wallets.get(0), passphrase));
+    }
+
+    private static List<Path> wallets(Path named, Path data, CommandSpec command) {
+        KeptKey kept = new KeptKey(data);
+        boolean isStored = new StoredOptions(data)
+                .value("validator")
+                .filter(path -> Path.of(path)
+                        .toAbsolutePath()
+                        .normalize()
+                        .equals(named.toAbsolutePath().normalize()))
+                .isPresent();
+        if (Files.notExists(named)) {
+            return List.of(kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)), named);
+        }
+        boolean isLasting = isStored || command.commandLine().getParseResult().hasMatchedOption("--remember");
+        return Stream.concat(Stream.of(named), kept.take(named, isLasting, new Printer(command)::message).stream())
+                .toList();
+    }
+
+    private static CommandFailed missing(Path wallet, Path data) {
+        return new CommandFailed(
+                        ExitCode.USAGE,
+                        "the wallet of --validator, '" + wallet + "', does not exist, and a new key would be no"
+                                + " validator; put it back together with its file .peer, or name its place: kindling"
+                                + " peer --data " + ShellWord.of(data) + " --validator FILE --remember")
+                .because("missing");
     }
 
     /** Adds the key that identifies the peer, if its file is encrypted. */
-    public PeerOptions unlock(PeerOptions locked) {
-        return passphrase.unlock(locked.directory()).map(locked::unlockedWith).orElse(locked);
+    public PeerOptions unlock(PeerOptions locked, CommandSpec command) {
+        PeerOptions options =
+                passphrase.unlock(locked.directory()).map(locked::unlockedWith).orElse(locked);
+        if (!passphrase.hasReadFile()) {
+            IgnoredOption.warn(
+                    command, "--passphrase-file", "no key of this peer is encrypted; see 'kindling wallet passphrase'");
+        }
+        return options;
     }
 
     public PeerOptions addTo(PeerOptions plain, Optional<ValidatorKey> key) {
@@ -77,8 +123,11 @@ public final class ProductionOption {
         if (key.isPresent()) {
             options = options.validating(key.get().key());
         }
-        if (validator != null) {
-            options = options.recordingSignaturesIn(Production.signerRecordOf(validator));
+        if (!wallets.isEmpty()) {
+            options = options.recordingSignaturesIn(Production.signerRecordOf(wallets.get(0)));
+        }
+        if (wallets.size() > 1) {
+            options = options.alsoRecordingSignaturesIn(Production.signerRecordOf(wallets.get(1)));
         }
         if (isTakingOver) {
             options = options.takingOver();
@@ -132,7 +181,7 @@ public final class ProductionOption {
         }
         throw new CommandFailed(
                 ExitCode.REFUSED,
-                missingHistory(lastDirectory(validator).orElse("another directory"), data) + ": going on from here"
+                missingHistory(lastDirectory(wallets.get(0)).orElse("another directory"), data) + ": going on from here"
                         + " would create a second history, and every other peer would report a conflict. Start the"
                         + " latest data directory again, or fetch the blocks from another peer with --join CAPSULE; if"
                         + " no later copy is left anywhere, add --take-over");

@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.shell.net.WayOut;
 import org.kindling.peer.shell.seed.SeedOptions;
 import org.kindling.protocol.identity.Endpoint;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Sources of peers besides trackers, and the proxy for outbound connections. */
@@ -75,6 +78,15 @@ public final class SeedOption {
             seeds.add(Seed.DHT);
         }
         return new SeedOptions(seeds, Optional.ofNullable(dnsServer).map(SeedOption::server), nodes);
+    }
+
+    void warnAboutIgnored(CommandSpec command) {
+        if (isProxied()) {
+            Stream.of("--lan", "--dht", "--dht-node", "--dns-seed", "--dns-server")
+                    .forEach(option -> IgnoredOption.warn(command, option, "it would bypass --proxy"));
+        } else if (dnsSeeds == null) {
+            IgnoredOption.warn(command, "--dns-server", "it belongs to --dns-seed NAME");
+        }
     }
 
     private static Endpoint node(String text) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -53,6 +54,11 @@ public record StoredOptions(Path directory) {
                 && !option.usageHelp()
                 && !option.versionHelp()
                 && !NEVER.contains(Settings.name(option));
+    }
+
+    /** @param key the name of an option without dashes */
+    public Optional<String> value(String key) {
+        return Optional.ofNullable(read().getProperty(key));
     }
 
     Properties read() {

@@ -3,6 +3,7 @@ package org.kindling.cli.tracker;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.VerboseOption;
@@ -17,10 +18,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kindling tracker}: runs a tracker. */
+@Service(Service.Kind.SINGLE)
 @Command(
         name = "tracker",
         description = {
-            "Run a tracker until Ctrl-C or SIGTERM.",
+            "Run a tracker until Ctrl-C, SIGTERM or, with --data, 'kindling stop'.",
             "It stores only its key and the list of networks it serves. After a restart it knows all peers again within a"
                     + " minute."
         },

@@ -2,12 +2,15 @@ package org.kindling.localnet.process;
 
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.http.AllowedOrigins;
 import org.kindling.peer.shell.Facilities;
@@ -102,14 +105,36 @@ public final class RunningPeer implements AutoCloseable {
                     PublicServer.start(facilities.vertx(), node, options, directory),
                     "cannot serve wallets at " + options.host() + ":" + options.port()));
         } catch (StartFailed e) {
-            StartFailed explained = explained(e, "--public-listen", options.host(), options.port());
-            if (options.acme().isEmpty() || options.port() != AcmeOptions.PORT) {
-                throw explained;
-            }
-            throw new StartFailed(
-                    explained.getMessage() + ". With --https, port " + AcmeOptions.PORT
-                            + " must then be forwarded to it",
-                    e);
+            throw explained(e, options);
+        }
+    }
+
+    private static StartFailed explained(StartFailed failure, PublicOptions options) {
+        StartFailed explained = explained(failure, "--public-listen", options.host(), options.port());
+        return options.acme().isEmpty() || options.port() != AcmeOptions.PORT
+                ? explained
+                : new StartFailed(
+                        explained.getMessage() + ". With --https, port " + AcmeOptions.PORT
+                                + " must then be forwarded to it",
+                        failure);
+    }
+
+    /** Fails as a start with these addresses would. */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public static void requireFreePorts(PeerOptions peer, ApiAddress api, Optional<PublicOptions> wallets) {
+        if (peer.isListening()) {
+            probe(peer.host(), peer.port(), e -> explained(e, "--listen", peer.host(), peer.port()));
+        }
+        probe(api.host(), api.port(), e -> explained(e, "--api-listen", api.host(), api.port()));
+        wallets.ifPresent(at -> probe(at.host(), at.port(), e -> explained(e, at)));
+    }
+
+    private static void probe(String host, int port, UnaryOperator<StartFailed> explanation) {
+        try {
+            new ServerSocket(port, 1, InetAddress.getByName(host)).close();
+        } catch (IOException e) {
+            throw explanation.apply(
+                    new StartFailed("cannot listen at " + host + ":" + port + ": " + e.getMessage(), e));
         }
     }
 

@@ -249,6 +249,11 @@ public record PeerOptions(
         return with(to -> to.production = production.recordedIn(file));
     }
 
+    /** As {@link #recordingSignaturesIn}, for the file beside a second copy of the wallet. */
+    public PeerOptions alsoRecordingSignaturesIn(Path file) {
+        return with(to -> to.production = production.alsoRecordedIn(file));
+    }
+
     /**
      * Votes although another copy of the validator key was seen in use, which must have been stopped for good, and
      * although the data directory may lack votes of the key, which no running peer may know.

@@ -292,18 +292,19 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                 && SigningKeyFile.in(options.directory())
                         .filter(last -> !last.key().equals(key))
                         .isPresent()
-                && signerRecord()
-                        .filter(record ->
-                                record.node().equals(openDirectory.node().hex()))
-                        .isEmpty();
+                && signerRecords().stream()
+                        .noneMatch(record ->
+                                record.node().equals(openDirectory.node().hex()));
     }
 
     private RecoveredState recoveredState(OpenDirectory openDirectory, boolean isOfAnotherKey) throws IOException {
         RecoveredState recovered = openDirectory.store().recoveredState();
 
         LastSigned known = recovered.lastSigned();
-        Optional<SignerFile> ahead = signerRecord()
-                .filter(record -> record.isAheadOf(openDirectory.spec().id(), openDirectory.node(), known));
+        Optional<LastSigned> ahead = signerRecords().stream()
+                .filter(record -> record.isAheadOf(openDirectory.spec().id(), openDirectory.node(), known))
+                .map(record -> record.signed().orElse(LastSigned.NOTHING))
+                .reduce(LastSigned::and);
         boolean isBackup = BackupMark.in(options.directory()).isValid(known) || isOfAnotherKey;
         if (options.production().isTakingOver()) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
@@ -312,8 +313,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         if (ahead.isEmpty() && !isBackup && known.equals(LastSigned.NOTHING) && !isKnownAsUnused()) {
             return recovered.with(known, Signatures.UNKNOWN);
         }
-        return ahead.map(record ->
-                        recovered.with(known.and(record.signed().orElse(LastSigned.NOTHING)), Signatures.MISSING))
+        return ahead.map(recorded -> recovered.with(known.and(recorded), Signatures.MISSING))
                 .orElse(isBackup ? recovered.with(known, Signatures.MISSING) : recovered);
     }
 
@@ -326,9 +326,12 @@ record PeerStart(Facilities facilities, PeerOptions options) {
         return file.isEmpty() || FirstStartMark.isValid(file.get(), System.currentTimeMillis());
     }
 
-    private Optional<SignerFile> signerRecord() throws IOException {
-        Optional<Path> file = options.production().signerRecord();
-        return file.isPresent() ? SignerFile.read(file.get()) : Optional.empty();
+    private List<SignerFile> signerRecords() throws IOException {
+        List<SignerFile> records = new ArrayList<>();
+        for (Path file : options.production().signerRecords()) {
+            SignerFile.read(file).ifPresent(records::add);
+        }
+        return records;
     }
 
     private PeerSetup setup(OpenDirectory openDirectory, Endpoint bound, boolean isPunching) throws IOException {

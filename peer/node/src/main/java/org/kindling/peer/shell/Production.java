@@ -1,7 +1,9 @@
 package org.kindling.peer.shell;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.ConsensusKind;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -14,6 +16,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * @param isTakingOver whether it votes although another copy of that key was seen in use
  * @param rewardTo address, with the network's prefix, that receives rewards; if empty, the one of the key above
  * @param signerRecord file outside the data directory that records what the key has signed ({@link SignerRecord})
+ * @param secondRecord is written and read like that file, so that each of two copies of a wallet has the history
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Production(
@@ -21,7 +24,8 @@ public record Production(
         Optional<KeyPair> validator,
         boolean isTakingOver,
         Optional<String> rewardTo,
-        Optional<Path> signerRecord) {
+        Optional<Path> signerRecord,
+        Optional<Path> secondRecord) {
     static final Production NONE = new Production(false, Optional.empty(), false, Optional.empty(), Optional.empty());
 
     /** Logged when the data directory does not know what the validator key has signed. */
@@ -34,6 +38,20 @@ public record Production(
     /** Without a signing history outside the data directory. */
     public Production(boolean isMining, Optional<KeyPair> validator, boolean isTakingOver, Optional<String> rewardTo) {
         this(isMining, validator, isTakingOver, rewardTo, Optional.empty());
+    }
+
+    /** With at most one signing history. */
+    public Production(
+            boolean isMining,
+            Optional<KeyPair> validator,
+            boolean isTakingOver,
+            Optional<String> rewardTo,
+            Optional<Path> signerRecord) {
+        this(isMining, validator, isTakingOver, rewardTo, signerRecord, Optional.empty());
+    }
+
+    List<Path> signerRecords() {
+        return Stream.concat(signerRecord.stream(), secondRecord.stream()).toList();
     }
 
     /** The file beside a wallet that records what its key has signed. */
@@ -77,22 +95,26 @@ public record Production(
     }
 
     Production mining() {
-        return new Production(true, validator, isTakingOver, rewardTo, signerRecord);
+        return new Production(true, validator, isTakingOver, rewardTo, signerRecord, secondRecord);
     }
 
     Production with(KeyPair key) {
-        return new Production(isMining, Optional.of(key), isTakingOver, rewardTo, signerRecord);
+        return new Production(isMining, Optional.of(key), isTakingOver, rewardTo, signerRecord, secondRecord);
     }
 
     Production takingOver() {
-        return new Production(isMining, validator, true, rewardTo, signerRecord);
+        return new Production(isMining, validator, true, rewardTo, signerRecord, secondRecord);
     }
 
     Production rewarding(String address) {
-        return new Production(isMining, validator, isTakingOver, Optional.of(address), signerRecord);
+        return new Production(isMining, validator, isTakingOver, Optional.of(address), signerRecord, secondRecord);
     }
 
     Production recordedIn(Path file) {
-        return new Production(isMining, validator, isTakingOver, rewardTo, Optional.of(file));
+        return new Production(isMining, validator, isTakingOver, rewardTo, Optional.of(file), secondRecord);
+    }
+
+    Production alsoRecordedIn(Path file) {
+        return new Production(isMining, validator, isTakingOver, rewardTo, signerRecord, Optional.of(file));
     }
 }

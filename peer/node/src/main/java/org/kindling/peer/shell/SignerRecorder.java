@@ -4,8 +4,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.LastSigned;
@@ -28,18 +31,18 @@ final class SignerRecorder {
 
     private final Vertx vertx;
     private final Executor disks;
-    private final Path file;
+    private final List<Path> files;
     private final Path directory;
     private final PeerView peer;
     private final long timer;
     private @Nullable LastSigned recorded;
-    private volatile boolean isFailing;
+    private final Set<Path> failing = ConcurrentHashMap.newKeySet();
     private Future<Void> writing = Future.succeededFuture();
 
-    private SignerRecorder(Facilities facilities, Path file, Path directory, PeerView peer) {
+    private SignerRecorder(Facilities facilities, List<Path> files, Path directory, PeerView peer) {
         this.vertx = facilities.vertx();
         this.disks = facilities.workers().disks();
-        this.file = file;
+        this.files = files;
         this.directory = directory.toAbsolutePath();
         this.peer = peer;
         this.timer = vertx.setPeriodic(INTERVAL_MILLIS, fired -> update());
@@ -47,9 +50,9 @@ final class SignerRecorder {
 
     /** Starts to record the signatures of this peer; empty if its options name no file. */
     static Optional<SignerRecorder> start(Facilities facilities, PeerOptions options, PeerView peer) {
-        Optional<SignerRecorder> recorder = options.production()
-                .signerRecord()
-                .map(file -> new SignerRecorder(facilities, file, options.directory(), peer));
+        Optional<SignerRecorder> recorder = Optional.of(options.production().signerRecords())
+                .filter(files -> !files.isEmpty())
+                .map(files -> new SignerRecorder(facilities, files, options.directory(), peer));
         recorder.ifPresent(SignerRecorder::update);
         return recorder;
     }
@@ -64,18 +67,18 @@ final class SignerRecorder {
         Optional<LastSigned> slots = Optional.of(own.signed()).filter(signed -> !signed.equals(LastSigned.NOTHING));
         SignerFile record = new SignerFile(peer.network().hex(), peer.node().hex(), directory.toString(), slots);
         writing = writing.transform(before -> Future.fromCompletionStage(
-                CompletableFuture.runAsync(() -> write(record), disks), vertx.getOrCreateContext()));
+                CompletableFuture.runAsync(() -> files.forEach(file -> write(record, file)), disks),
+                vertx.getOrCreateContext()));
     }
 
-    private void write(SignerFile record) {
+    private void write(SignerFile record, Path file) {
         try {
             record.write(file);
-            isFailing = false;
+            failing.remove(file);
         } catch (IOException e) {
-            if (isFailing) {
+            if (!failing.add(file)) {
                 return;
             }
-            isFailing = true;
             LOG.warn(
                     "cannot write {} ({}); without it a restored data directory may not be noticed",
                     file,

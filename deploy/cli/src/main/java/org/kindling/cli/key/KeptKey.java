@@ -1,0 +1,77 @@
+package org.kindling.cli.key;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.kindling.cli.support.NetworkFiles;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.FileFailure;
+import org.kindling.files.PrivateFiles;
+import org.kindling.peer.shell.disk.store.SigningKeyFile;
+import org.kindling.protocol.crypto.PublicKey;
+
+/**
+ * The peer's own copy of a validator wallet that lies among the keys of a founder, which belong in a safe. It is in
+ * {@code DIR.validator} beside the data directory {@code DIR}.
+ *
+ * <p>Rationale: its signing history lies beside it, and shows a restored data directory only if it is not restored too.
+ *
+ * @param data the data directory
+ */
+public record KeptKey(Path data) {
+    /** The copy of the key with which the directory has last run. */
+    public Optional<Path> find() {
+        return SigningKeyFile.in(data).map(last -> file(last.key())).filter(Files::isRegularFile);
+    }
+
+    /**
+     * Copies the wallet if it needs a copy, or has one. It must not be locked yet ({@link ValidatorKey}).
+     *
+     * @param isLasting whether later starts use this wallet, too
+     * @return the copy, which has the same encryption
+     */
+    public Optional<Path> take(Path wallet, boolean isLasting, Consumer<String> messages) {
+        boolean needsCopy = isLasting && isAmongKeysOfFounder(wallet);
+        if (!Files.isRegularFile(wallet) || (!needsCopy && !Files.isDirectory(directory()))) {
+            return Optional.empty();
+        }
+        Path copy = file(WalletFile.publicKey(wallet));
+        boolean isNew = !Files.exists(copy);
+        try {
+            if (isNew ? !needsCopy : Files.isSameFile(wallet, copy)) {
+                return Optional.empty();
+            }
+            byte[] content = Files.readAllBytes(wallet);
+            if (isNew || !Arrays.equals(content, Files.readAllBytes(copy))) {
+                PrivateFiles.createDirectory(directory());
+                PrivateFiles.rewrite(copy, content);
+            }
+            if (isNew) {
+                messages.accept("the peer keeps a copy of its validator key in '" + directory()
+                        + "', so the keys of the founder can be moved to a safe place");
+            }
+        } catch (IOException e) {
+            messages.accept("warning: '" + wallet + "' must stay where it is, because '" + directory()
+                    + "' cannot be written: " + FileFailure.reason(e));
+        }
+        return Optional.of(copy).filter(Files::isRegularFile);
+    }
+
+    /** Only an appointed key is copied: another one owns a stake. */
+    private static boolean isAmongKeysOfFounder(Path wallet) {
+        return Files.exists(wallet.resolveSibling("founder.wallet"))
+                && Files.exists(wallet.resolveSibling(NetworkFiles.FOUNDERS_FILE));
+    }
+
+    private Path directory() {
+        Path own = data.toAbsolutePath().normalize();
+        return own.resolveSibling(own.getFileName() + ".validator");
+    }
+
+    private Path file(PublicKey key) {
+        return directory().resolve(key.hex().substring(0, 16) + ".wallet");
+    }
+}

@@ -33,7 +33,7 @@ final class Observer {
 
     /** Fields that depend on the moment, or on how busy the machine is. */
     private static final Pattern PASSING = Pattern.compile(".*\\.(nextTry|pingMillis|backing|finalAt|finalBefore|load"
-            + "|trackerLastNeeded|lastTried|cause|remedy|delay|waysBack|lastLinked"
+            + "|trackerLastNeeded|lastTried|cause|remedy|delay|waysBack|lastLinked|waitsFor"
             + "|samples\\[]\\.transactions|validator\\.(reason|until))");
 
     final Surface answers = new Surface();

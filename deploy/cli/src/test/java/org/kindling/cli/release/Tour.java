@@ -11,7 +11,7 @@ import org.kindling.cli.Kindling;
 import org.kindling.tracker.Patience;
 
 /**
- * Uses a tracker, two peers of an open network and one of a private network, as scripts of users do.
+ * Uses a tracker, two peers of an open network and one of a private network, and then a club, as scripts of users do.
  *
  * <p>The text of each step names its result in the stored surfaces, so steps are only ever added.
  */
@@ -47,6 +47,7 @@ final class Tour implements AutoCloseable {
                 "peer --network {dir}/shop --data {dir}/a --validator {dir}/shop/validator-1.wallet --tracker {tracker}";
         Kindling validator = start(peerLine);
         Kindling follower = start("peer --network {dir}/shop --data {dir}/b --tracker {tracker}");
+        ClubTour club = new ClubTour(directory, see, this::start);
         withoutPeer();
         if (member.isPresent()) {
             member.get().ready();
@@ -58,6 +59,7 @@ final class Tour implements AutoCloseable {
         see.let("peer", token("a/api.url"));
         see.let("token", token("a/api.token"));
         see.let("other", token("b/listen.port"));
+        club.begin();
         manage();
         pay();
         read();
@@ -65,6 +67,7 @@ final class Tour implements AutoCloseable {
         tracker();
         validator.kill();
         files();
+        club.finish();
     }
 
     private Kindling start(String line) throws IOException {

@@ -90,6 +90,38 @@ test('a payment that lost its place to an equal one is reported, and not sent ag
   assert.match(phone.read()[0].reason, /another tab or device/);
 });
 
+test('a payment that another device made while it waited is reported, and the others are made', async context => {
+  const network = new Network(context);
+  const [old, restored] = [device(network), device(network)];
+  ['coffee', 'dues', 'coffee', 'coffee'].forEach(reference => old.outbox.add(payment(reference)));
+  ['dues', 'coffee', 'rent'].forEach(reference => restored.outbox.add(payment(reference)));
+  await settle(network, restored);
+
+  await settle(network, old);
+
+  assert.deepEqual(made(network), ['dues', 'coffee', 'rent', 'coffee', 'coffee']);
+  assert.deepEqual(
+    old.read().map(entry => [referenceOf(entry), entry.code]),
+    [
+      ['coffee', 'sent-elsewhere'],
+      ['dues', 'sent-elsewhere']
+    ]
+  );
+});
+
+test('a payment that has waited is made although an equal one was final before it was ordered', async context => {
+  const network = new Network(context);
+  const [phone, laptop] = [device(network), device(network)];
+  laptop.outbox.add(payment('coffee'));
+  await settle(network, laptop);
+  phone.outbox.add(payment('coffee'));
+  network.produce({millis: RESEND_MILLIS});
+
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read()], [['coffee', 'coffee'], []]);
+});
+
 test('a transaction that was signed elsewhere is never signed again', async context => {
   const network = new Network(context);
   const phone = device(network);
@@ -242,6 +274,33 @@ for (const seed of seeds(12)) {
     assert.deepEqual(made(network).sort(), ordered.sort());
     assert.deepEqual([...phone.reported, ...laptop.reported].sort(), ordered);
     assert.ok(![...network.waiting.values()].some(body => network.ledger.admits(body)), 'nothing more can count');
+  });
+}
+
+for (const seed of seeds(4)) {
+  test(`equal payments of one device are all made, however long they wait: seed ${seed}`, async context => {
+    const [network, random] = [new Network(context), seeded(seed)];
+    const household = new Household(network);
+    const [phone, laptop] = [new Disk(network), new Disk(network)];
+    const tabs = [phone, phone, laptop].map(disk => household.open(disk));
+    const ordered = [];
+
+    for (let step = 0; step < 250; step++) {
+      const [chance, tab] = [random(100), tabs[random(tabs.length)]];
+      if (chance < 4) {
+        ordered.push(tab.disk === phone ? 'coffee' : `bill ${step}`);
+        tab.disk.member.add(payment(ordered.at(-1)));
+      } else if (chance < 12) {
+        network.produce({choose: random, millis: 1_000 + random(RESEND_MILLIS)});
+      } else {
+        await household.step(tab);
+      }
+      // A block and a later order do not share a millisecond.
+      network.pass(1);
+    }
+    await household.finish(tabs);
+
+    assert.deepEqual([made(network).sort(), phone.entries], [ordered.sort(), []]);
   });
 }
 

@@ -41,6 +41,11 @@ export class Network {
     return new Client(this.ledger.saved(URLS), {key, patienceMillis: 0});
   }
 
+  /** @param {number} millis */
+  pass(millis) {
+    this.#nowMillis += millis;
+  }
+
   /** Lets time pass and makes a block, with one of the transactions that it can have, if there is any. */
   produce({choose = () => 0, millis = SECOND_MILLIS} = {}) {
     this.#nowMillis += millis;

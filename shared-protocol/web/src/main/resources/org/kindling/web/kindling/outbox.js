@@ -26,6 +26,7 @@ import {isRefusal} from './peers.js';
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
  * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
+ * @property {string[]} [counted] the ids of final, equal transactions that other entries account for
  * @property {boolean} [isVoid] whether a refused one can no longer take effect
  * @property {boolean} [isHidden] see {@link Outbox#hide}
  */
@@ -37,13 +38,15 @@ import {isRefusal} from './peers.js';
  */
 
 const RESEND_MILLIS = 10_000;
+/** After so long without a signature, its member may have given up and made the payment elsewhere. */
+const WAITED_MILLIS = 5_000;
 const TIME_MIN = 1e12;
 const HISTORY_PAGES_MAX = 32;
 /** Refusals that say nothing against the payload. */
 const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
 const REASONS = {
   'several-signers': 'several keys must sign for this account',
-  'sent-elsewhere': 'the same was just sent from another tab or device',
+  'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
   displaced: 'the account sent something else first'
 };
 
@@ -170,9 +173,9 @@ export class Outbox {
     const isEarlier = final && entry.isCopied && final.timeMillis < entry.timeMillis;
     if (final && (final.id === entry.id || (isSame && entry.sharedNonce !== undefined && !isEarlier))) {
       await onFinal?.(final);
-      await this.#replace(entry, () => undefined);
+      await this.#replace(entry, () => undefined, final);
     } else if (final) {
-      await this.#replace(entry, now => displaced(now, isSame));
+      await this.#replace(entry, now => displaced(now, isSame), isSame ? final : undefined);
     } else if (entry.state === 'refused') {
       if (isPast) await this.#replace(entry, now => failed(now));
       else if (isUsed) this.#leavePeer();
@@ -189,10 +192,11 @@ export class Outbox {
   }
 
   /**
-   * The proven transaction with the sender and the nonce of a body. The history of a peer only says where to look.
-   * @param {Message} body
+   * The proven transactions of a sender, newest first. The history of a peer only says where to look.
+   * @param {Uint8Array} sender
+   * @returns {AsyncGenerator<ProvenTransaction>}
    */
-  async #finalWithNonce({sender, nonce}) {
+  async *#sentBy(sender) {
     const address = this.#client.addressText(addressOf(sender));
     const query = new URLSearchParams({kind: 'transaction', count: String(TRANSACTIONS_MAX)});
     for (let pages = 0; pages < HISTORY_PAGES_MAX; pages++) {
@@ -200,11 +204,37 @@ export class Outbox {
       const page = await this.#client.ask(peer => peer.json(`/v1/accounts/${address}/history?${query}`));
       const ids = page.lines.slice(0, TRANSACTIONS_MAX).map(line => line.id);
       const sent = (await this.#client.transactions(ids)).filter(each => equal(each.body.sender, sender));
-      if (!page.next || sent.some(each => each.body.nonce <= nonce))
-        return sent.find(each => each.body.nonce === nonce);
+      yield* sent.sort((a, b) => b.body.nonce - a.body.nonce);
+      if (!page.next) return;
       query.set('before', page.next);
     }
+  }
+
+  /** @param {Message} body */
+  async #finalWithNonce({sender, nonce}) {
+    for await (const sent of this.#sentBy(sender)) {
+      if (sent.body.nonce <= nonce) return sent.body.nonce === nonce ? sent : undefined;
+    }
     return undefined;
+  }
+
+  /**
+   * Ends a payment that another device has made while this one waited, as after a restore by the words.
+   * @param {Entry} entry
+   */
+  async #yieldToTwin(entry) {
+    for await (const sent of this.#sentBy(fromHex(entry.sender))) {
+      if (sent.timeMillis < entry.timeMillis) return;
+      if (!hasPayloadOf(entry, sent.body)) continue;
+      await this.#replace(
+        entry,
+        (now, entries) =>
+          now.counted?.includes(sent.id) || entries.some(other => other.id === sent.id)
+            ? now
+            : failed(now, 'sent-elsewhere'),
+        sent
+      );
+    }
   }
 
   /**
@@ -220,7 +250,10 @@ export class Outbox {
     // If one of them is refused after all, a later nonce would wait behind a gap.
     if (before.some(other => other.isSignedHere && other.state === 'waiting')) return;
     const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
-    const body = await this.#client.draft(transactionOf(entry).body, fromHex(entry.sender));
+    const payload = transactionOf(entry).body;
+    const hasWaited = Date.now() > entry.timeMillis + WAITED_MILLIS;
+    if (finalNonce && hasWaited && payload.transfer && entry.sharedNonce === undefined) await this.#yieldToTwin(entry);
+    const body = await this.#client.draft(payload, fromHex(entry.sender));
     /** @type {(now: Entry, entries: Entry[]) => number} */
     const nonceFor = (now, entries) => {
       const taken = [...before, ...signedOnes(entries)].map(nonceOf);
@@ -273,14 +306,22 @@ export class Outbox {
 
   /**
    * Changes or removes an entry, unless another outbox has signed, settled or removed it since it was read.
-   * @type {(entry: Entry, change: (now: Entry, entries: Entry[]) => Entry | undefined) => void | Promise<void>}
+   * @param {Entry} entry
+   * @param {(now: Entry, entries: Entry[]) => Entry | undefined} change
+   * @param {ProvenTransaction} [final] accounts for the entry if that changes, and so for no other
+   * @returns {void | Promise<void>}
    */
-  #replace({ticket, id}, change) {
-    return this.#change(entries =>
-      entries.flatMap(
-        now => (now.ticket === ticket && now.id === id && !isSettled(now) ? change(now, entries) : now) ?? []
-      )
-    );
+  #replace({ticket, id}, change, final) {
+    return this.#change(entries => {
+      const now = entries.find(each => each.ticket === ticket && each.id === id && !isSettled(each));
+      const next = now && change(now, entries);
+      if (next === now) return entries;
+      return entries.flatMap(each => {
+        if (each === now) return next ?? [];
+        const isEqual = final && isOpen(each) && hasPayloadOf(each, final.body);
+        return isEqual ? {...each, counted: [...(each.counted ?? []), final.id]} : each;
+      });
+    });
   }
 
   /** @type {(change: (entries: Entry[]) => Entry[]) => void | Promise<void>} */
@@ -307,6 +348,6 @@ function failed(entry, code) {
 function displaced(entry, isSame) {
   if (isSame) return failed(entry, 'sent-elsewhere');
   if (!entry.isSignedHere || entry.state === 'refused') return failed(entry, 'displaced');
-  const {ticket, sender, timeMillis} = entry;
-  return {ticket, sender, timeMillis, transaction: unsigned(transactionOf(entry).body), state: 'waiting'};
+  const {ticket, sender, timeMillis, counted} = entry;
+  return {ticket, sender, timeMillis, counted, transaction: unsigned(transactionOf(entry).body), state: 'waiting'};
 }

@@ -80,9 +80,21 @@ test('amounts are grouped by locale, exact up to the largest, and read back as t
 
 test('the amount of a request is put into its field so that it reads as the same, with any decimals', async () => {
   for (const locale of ['en', 'de', 'fr', 'ar-EG']) {
-    const {typedAmount} = await inBrowser(locale);
+    const {readAmount, typedAmount} = await inBrowser(locale);
     for (let decimals = 0; decimals <= 8; decimals++) {
-      assert.equal(parseAmount({...EUR, decimals}, typedAmount({...EUR, decimals}, 1250)), 1250);
+      assert.equal(readAmount({...EUR, decimals}, typedAmount({...EUR, decimals}, 1250)), 1250);
     }
+  }
+});
+
+test('a separator of thousands is never taken for the decimal point, also with three decimals', async () => {
+  const unit = {symbol: 'KWD', decimals: 3};
+  for (const [locale, thousands, decimal] of [
+    ['de-DE', '1.500', '1,500'],
+    ['en-US', '1,500', '1.500']
+  ]) {
+    const {readAmount} = await inBrowser(locale);
+    assert.throws(() => readAmount(unit, thousands), {code: 'bad-amount'});
+    assert.deepEqual([readAmount(unit, decimal), readAmount(unit, '1.234,5')], [1500, 1_234_500]);
   }
 });

@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -98,6 +99,25 @@ final class WalletMovingIT {
         next.hasBalance("100.00 EUR");
         pay(next, "bill-restored");
         next.isFinal("bill-restored");
+
+        Path words = Files.writeString(directory.resolve("anna.words"), anna.words());
+        ClubFixture.succeed("wallet", "restore", club.path("old.wallet"), "--words-file", words.toString());
+        Files.writeString(words, WORDS_OF_A_STRANGER);
+        ClubFixture.succeed("wallet", "restore", club.path("new.wallet"), "--words-file", words.toString());
+        club.at(
+                "me",
+                "wallet",
+                "set-keys",
+                club.path("old.wallet"),
+                "--signer",
+                club.path("new.wallet"),
+                "--wait",
+                "final");
+        Phone changed = phone();
+        changed.page.navigate(club.url("me"));
+        changed.restore(WORDS_OF_A_STRANGER).hasBalance("99.00 EUR");
+        pay(changed, "bill-with-new-words");
+        changed.isFinal("bill-with-new-words");
     }
 
     @Test

@@ -53,6 +53,8 @@ export class Peer {
   #identity;
   /** @type {Promise<string> | undefined} */
   #token;
+  /** The first key of the account for which the key signs, if the peer had to find that. @type {string | undefined} */
+  account;
 
   /** @param {string} url @param {Identity} identity */
   constructor(url, identity) {
@@ -144,7 +146,9 @@ export class Peer {
       signature: hex(await key.signAsync(digest)),
       credential: credential && base64(encode('Credential', credential))
     };
-    return String((await jsonOf(await this.#fetch('/v1/session', request, signal))).token);
+    const session = await jsonOf(await this.#fetch('/v1/session', request, signal));
+    this.account = session.account;
+    return String(session.token);
   }
 
   /** @type {(path: string, body: object | undefined, signal: AbortSignal, token?: string) => Promise<Response>} */

@@ -27,7 +27,8 @@ async function connected(text, words, isBackedUp, account) {
     isBackedUp,
     seed: key.seed(),
     client: client.save(),
-    account,
+    // Another peer could name the account of an accomplice; the host of the page is trusted for the code anyway.
+    account: account ?? client.peers.all.find(peer => peer.url === location.origin)?.account,
     invitation: link.invitation && text,
     outbox: [],
     history: [],
@@ -67,6 +68,8 @@ export async function restoreHere(words) {
   const host = new Peer(location.origin, {fingerprint: ANY_NETWORK, key: await keyOfWords(words)});
   const {link} = await host.json('/v1/wallets').catch(error => {
     if (hasCode(error, 'not-a-member')) throw new Refusal(t('restoreStranger'));
+    const [url] = (hasCode(error, 'misdirected') && /https?:\/\/[^\s;]+/.exec(error.message)) || [];
+    if (url) throw new Refusal(t('restoreElsewhere', {url}));
     if (hasCode(error, 'unreachable') || error.status === 404) return {};
     throw error;
   });

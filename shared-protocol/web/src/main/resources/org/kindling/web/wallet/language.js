@@ -1,5 +1,5 @@
 // Texts, amounts and times in the language and the formats that the browser asks for.
-import {amountNumber} from '../kindling/index.js';
+import {amountNumber, parseAmount} from '../kindling/index.js';
 import de from './texts/de.js';
 import en from './texts/en.js';
 import es from './texts/es.js';
@@ -33,11 +33,15 @@ export function shownAmount(unit, units) {
   return `${numbers.format(Number(whole))}${fraction ? point + fraction : ''} ${unit.symbol}`.trim();
 }
 
+/** An amount for a field. @type {(unit: Unit, units: number) => string} */
+export const typedAmount = (unit, units) => amountNumber(unit, units).replace('.', point);
+
 /**
- * An amount for a field. A comma before three digits would be refused as ambiguous.
- * @type {(unit: Unit, units: number) => string}
+ * Three digits are decimals only behind the locale's own point, so a German `1.500` is never one and a half.
+ * @type {(unit: Unit, text: string) => number}
  */
-export const typedAmount = (unit, units) => amountNumber(unit, units).replace('.', unit.decimals === 3 ? '.' : point);
+export const readAmount = (unit, text) =>
+  parseAmount(unit, point === ',' ? text.replace(/[.,]/g, sign => (sign === '.' ? ',' : '.')) : text);
 
 /** @param {number} millis */
 export const when = millis =>

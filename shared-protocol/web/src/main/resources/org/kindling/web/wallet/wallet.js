@@ -20,12 +20,11 @@ import {
   linkText,
   listMembers,
   namesake,
-  parseAmount,
   parseLink,
   transactionOf
 } from '../kindling/index.js';
 import {codeOf, isLive, keptPinned, pinned} from './handover.js';
-import {shownAmount, t, typedAmount} from './language.js';
+import {readAmount, shownAmount, t, typedAmount} from './language.js';
 import {migrate} from './migration.js';
 import {originFirst} from './origin.js';
 import {Refusal, demand, hasCode} from './refusals.js';
@@ -137,7 +136,7 @@ export class Wallet {
   parseAmount(text) {
     const {unit} = this.client;
     try {
-      return parseAmount(unit, text);
+      return readAmount(unit, text);
     } catch (error) {
       if (!hasCode(error, 'bad-amount')) throw error;
       const {decimals} = unit;

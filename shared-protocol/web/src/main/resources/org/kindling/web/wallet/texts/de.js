@@ -58,6 +58,7 @@ export default {
   restoreNeedsLink:
     'Unter {host} antwortet kein Computer eines Vereins. Versuche es später, oder bitte ein Mitglied um den Link ' +
     'unter „Mehr“, „Dieses Netzwerk“, und öffne ihn.',
+  restoreElsewhere: 'Die Wallet des Vereins hat eine andere Adresse. Öffne {url} und gib deine Wörter dort ein.',
   restoreStranger:
     'Diese Wörter gehören zu keinem Mitglied dieses Vereins. Vergleiche sie mit deinem Zettel, oder frage den ' +
     'Kassenwart.',
@@ -348,7 +349,8 @@ export default {
   wrongClock: 'Es ist zu alt, oder die Uhr dieses Geräts geht falsch. Prüfe das Datum und versuche es noch einmal.',
   earlierWaits: 'Frühere Zahlungen dieses Kontos warten noch. Versuche es danach noch einmal.',
   displaced: 'Das Konto hat vorher etwas anderes gesendet.',
-  sentElsewhere: 'Dasselbe wurde gerade aus einem anderen Tab oder Gerät gesendet.',
+  sentElsewhere:
+    'Dasselbe wurde inzwischen aus einem anderen Tab oder Gerät gesendet. Wenn du beides wolltest, zahle noch einmal.',
   wrongSigners: 'Diese Wallet kann nicht allein für das Konto zeichnen. Frage den Kassenwart, wer dafür zeichnet.',
   badSignature: 'Die Signatur ist ungültig. Lade die Seite neu und versuche es noch einmal.',
   notInRules: 'Die Regeln dieses Netzwerks erlauben das nicht.',

@@ -54,6 +54,7 @@ export default {
   restoreNeedsLink:
     'No computer of a club answers at {host}. Try again later, or ask a member for the link under “More”, “This ' +
     'network”, and open it.',
+  restoreElsewhere: 'The club’s wallet has another address. Open {url}, and enter your words there.',
   restoreStranger: 'These words belong to no member of this club. Compare them with your paper, or ask the treasurer.',
   otherWallet: 'This browser has another wallet of this club. Remove that one first, under “More”.',
   writeDown: 'Write down these words',
@@ -331,7 +332,7 @@ export default {
   wrongClock: 'It is too old, or the clock of this device is wrong. Check the date, and try again.',
   earlierWaits: 'Earlier payments of this account still wait. Try again after them.',
   displaced: 'The account sent something else first.',
-  sentElsewhere: 'The same was just sent from another tab or device.',
+  sentElsewhere: 'The same was sent from another tab or device meanwhile. If you meant both, pay again.',
   wrongSigners: 'This wallet cannot sign alone for the account. Ask the treasurer who signs for it.',
   badSignature: 'The signature is not valid. Reload the page, and try again.',
   notInRules: 'The rules of this network do not allow this.',

@@ -57,6 +57,7 @@ export default {
   restoreNeedsLink:
     'Ningún ordenador de un club responde en {host}. Inténtalo más tarde, o pide a un miembro el enlace de ' +
     '«Más», «Esta red», y ábrelo.',
+  restoreElsewhere: 'El monedero del club tiene otra dirección. Abre {url} e introduce allí tus palabras.',
   restoreStranger:
     'Estas palabras no son de ningún miembro de este club. Compáralas con tu papel o pregunta al tesorero.',
   otherWallet: 'Este navegador tiene otro monedero de este club. Quítalo primero, en «Más».',
@@ -338,7 +339,7 @@ export default {
   wrongClock: 'Es demasiado antiguo, o el reloj de este dispositivo va mal. Revisa la fecha e inténtalo de nuevo.',
   earlierWaits: 'Aún esperan pagos anteriores de esta cuenta. Inténtalo después.',
   displaced: 'La cuenta envió otra cosa antes.',
-  sentElsewhere: 'Lo mismo se acaba de enviar desde otra pestaña u otro dispositivo.',
+  sentElsewhere: 'Lo mismo ya se envió desde otra pestaña u otro dispositivo. Si querías ambos, paga de nuevo.',
   wrongSigners: 'Este monedero no puede firmar solo por la cuenta. Pregunta al tesorero quién firma por ella.',
   badSignature: 'La firma no es válida. Recarga la página e inténtalo de nuevo.',
   notInRules: 'Las reglas de esta red no lo permiten.',

@@ -58,6 +58,7 @@ export default {
   restoreNeedsLink:
     'Aucun ordinateur de club ne répond à {host}. Réessayez plus tard, ou demandez à un membre le lien sous ' +
     '« Plus », « Ce réseau », et ouvrez-le.',
+  restoreElsewhere: 'Le portefeuille du club a une autre adresse. Ouvrez {url} et saisissez-y vos mots.',
   restoreStranger:
     'Ces mots n’appartiennent à aucun membre de ce club. Comparez-les avec votre papier, ou demandez au trésorier.',
   otherWallet: 'Ce navigateur contient un autre portefeuille de ce club. Retirez-le d’abord, sous « Plus ».',
@@ -341,7 +342,8 @@ export default {
   wrongClock: 'C’est trop ancien, ou l’horloge de cet appareil est fausse. Vérifiez la date et réessayez.',
   earlierWaits: 'Des paiements antérieurs de ce compte attendent encore. Réessayez après eux.',
   displaced: 'Le compte a envoyé autre chose avant.',
-  sentElsewhere: 'La même chose vient d’être envoyée depuis un autre onglet ou appareil.',
+  sentElsewhere:
+    'La même chose a été envoyée entre-temps depuis un autre onglet ou appareil. Si vous vouliez les deux, repayez.',
   wrongSigners: 'Ce portefeuille ne peut pas signer seul pour le compte. Demandez au trésorier qui signe pour lui.',
   badSignature: 'La signature n’est pas valide. Rechargez la page et réessayez.',
   notInRules: 'Les règles de ce réseau ne le permettent pas.',

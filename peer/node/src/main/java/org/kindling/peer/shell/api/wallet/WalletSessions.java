@@ -57,6 +57,7 @@ final class WalletSessions {
             EnumSet.of(Fault.INVITATION_EXPIRED, Fault.INVITATION_USED_UP, Fault.INVITATION_WITHDRAWN);
 
     private final PeerAccess peer;
+    private final SignedAccounts accounts;
     private final Supplier<List<WalletUrl>> urls;
     private final LongSupplier clockMillis;
     private final long startMillis;
@@ -101,6 +102,7 @@ final class WalletSessions {
 
     WalletSessions(PeerAccess peer, Supplier<List<WalletUrl>> urls, LongSupplier clockMillis) {
         this.peer = peer;
+        this.accounts = new SignedAccounts(peer);
         this.urls = urls;
         this.clockMillis = clockMillis;
         this.startMillis = clockMillis.getAsLong();
@@ -134,23 +136,37 @@ final class WalletSessions {
             throw new RequestRejected(
                     new Problem(401, "challenge", "Unknown challenge", "get a new one from GET /v1/session"));
         }
-        Identity identity = identity(request, context.request().localAddress());
-        return peer.ask(identity::fault).map(fault -> {
-            if (fault.equals(Optional.of(Fault.WRONG_SIGNERS))) {
-                throw new RequestRejected(
-                        new Problem(
-                                403,
-                                Fault.NOT_A_MEMBER.slug(),
-                                "Refused",
-                                "this key was replaced and no longer signs for its account; use one of the account's present keys"));
-            }
-            if (fault.isPresent()) {
-                throw refusal(fault.filter(TOLD::contains).orElse(Fault.NOT_A_MEMBER));
-            }
-            String token = randomBytes().hex();
-            sessions.put(hashed(token), new Session(identity));
-            return new SessionAnswer(token);
+        Identity claimed = identity(request, context.request().localAddress());
+        return peer.ask(claimed::fault).compose(fault -> {
+            boolean isLost = fault.equals(Optional.of(Fault.NOT_A_MEMBER))
+                    && claimed.account().equals(claimed.signer())
+                    && claimed.credential().isEmpty();
+            return (isLost ? accounts.signedBy(claimed.signer()) : Future.succeededFuture(Optional.<PublicKey>empty()))
+                    .map(found -> found.map(account -> new SessionAnswer(
+                                    open(new Identity(account, claimed.signer(), Optional.empty())), found))
+                            .orElseGet(() -> answer(claimed, fault)));
         });
+    }
+
+    private String open(Identity identity) {
+        String token = randomBytes().hex();
+        sessions.put(hashed(token), new Session(identity));
+        return token;
+    }
+
+    private SessionAnswer answer(Identity identity, Optional<Fault> fault) {
+        if (fault.equals(Optional.of(Fault.WRONG_SIGNERS))) {
+            throw new RequestRejected(
+                    new Problem(
+                            403,
+                            Fault.NOT_A_MEMBER.slug(),
+                            "Refused",
+                            "this key was replaced and no longer signs for its account; use one of the account's present keys"));
+        }
+        if (fault.isPresent()) {
+            throw refusal(fault.filter(TOLD::contains).orElse(Fault.NOT_A_MEMBER));
+        }
+        return new SessionAnswer(open(identity));
     }
 
     /** A false signature gets the answer of a stranger, so that a guessed fingerprint is not confirmed. */

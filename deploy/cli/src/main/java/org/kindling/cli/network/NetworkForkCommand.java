@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.kindling.api.member.People;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -222,6 +223,10 @@ final class NetworkForkCommand implements Runnable {
                 + (fork.membership().isOn() ? ", and " + Count.of(result.members(), "member") : ""));
         printLeftBehind(fork, result);
         printer.line("keys      " + out + "; wallets of the old network work in this one, too");
+        if (fork.membership().isOn()) {
+            printer.line("names     stay; pay the treasury by its own, because '" + People.FOUNDER
+                    + "' means a computer here");
+        }
         printer.line("");
         printer.line("next: kindling peer --network " + ShellWord.of(out) + " --data NEW-DIR"
                 + (fork.rules().needsValidators() ? "" : " --mine")

@@ -32,9 +32,10 @@ public record People(String network, List<MemberAnswer> members) {
         return MemberName.shown(member.provenance().name().orElse(""));
     }
 
-    /** Whether it is a founding administrator, and no other one owns more. */
+    /** Whether it is a founding administrator, owns something, and no other one owns more. */
     public boolean isTreasury(MemberAnswer member) {
         return isFoundingAdmin(member)
+                && balance(member) > 0
                 && members.stream().noneMatch(other -> isFoundingAdmin(other) && balance(other) > balance(member));
     }
 

@@ -58,7 +58,7 @@ export function markMachines(rules, members) {
   return members.map(member => ({
     ...member,
     isMachine: founders.includes(member)
-      ? !member.name && founders.some(other => other.balance > member.balance)
+      ? !member.name && (!member.balance || founders.some(other => other.balance > member.balance))
       : member.role === ROLES.validator || MACHINE_NAME.test(member.name)
   }));
 }

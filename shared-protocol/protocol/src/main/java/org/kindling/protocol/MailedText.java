@@ -20,8 +20,14 @@ public final class MailedText {
     /** What programs insert: blanks, invisible hints, marks of quoted lines, soft breaks (RFC 2045) and escapes. */
     private static final Pattern GAP = Pattern.compile("(?U)[\\s\\p{Cf}>|=\\\\]+");
 
-    /** The longest value that is found, without its scheme. */
+    /** The longest value that every release finds, without its scheme. */
     public static final int VALUE_CHARACTERS_MAX = 4_096;
+
+    /** The longest value that this one finds: more than the largest transaction has. */
+    private static final int FOUND_CHARACTERS_MAX = 96 << 10;
+
+    /** The places at which one value may end, counted from the last one. */
+    private static final int ENDS_MAX = 1_024;
 
     private final StringBuilder joined = new StringBuilder();
     private final NavigableSet<Integer> gaps = new TreeSet<>();
@@ -45,6 +51,7 @@ public final class MailedText {
         for (Matcher start = starts(scheme); start.find(); ) {
             int from = start.start(1);
             ends(from, start.end(1)).descendingSet().stream()
+                    .limit(ENDS_MAX)
                     .flatMap(end -> reader.apply(scheme + joined.substring(from, end)).stream())
                     .findFirst()
                     .ifPresent(values::add);
@@ -53,7 +60,7 @@ public final class MailedText {
     }
 
     private Matcher starts(String scheme) {
-        return Pattern.compile("(?i)" + Pattern.quote(scheme) + "(?=([\\w-]{0," + VALUE_CHARACTERS_MAX + "}))")
+        return Pattern.compile("(?i)" + Pattern.quote(scheme) + "(?=([\\w-]{0," + FOUND_CHARACTERS_MAX + "}))")
                 .matcher(joined);
     }
 

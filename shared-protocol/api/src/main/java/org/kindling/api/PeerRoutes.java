@@ -86,9 +86,10 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, HistoryAnswer> HISTORY =
             get("/v1/accounts/{address}/history", HistoryAnswer.class, "kind", "since", "until", "before", "count");
 
-    public static final ApiRoute<Void, StakeAnswer> STAKE = get("/v1/stakes/{address}/{validator}", StakeAnswer.class);
+    public static final ApiRoute<Void, StakeAnswer> STAKE =
+            get("/v1/stakes/{address}/{validator}", StakeAnswer.class, "partial");
 
-    public static final ApiRoute<Void, MembersAnswer> MEMBERS = get("/v1/members", MembersAnswer.class);
+    public static final ApiRoute<Void, MembersAnswer> MEMBERS = get("/v1/members", MembersAnswer.class, "partial");
 
     public static final ApiRoute<Void, MemberAnswer> MEMBER = get("/v1/members/{key}", MemberAnswer.class);
 

@@ -172,7 +172,7 @@ final class Routes {
     }
 
     private void members(MemberRoutes members) {
-        serve(PeerRoutes.MEMBERS, context -> members.members());
+        serve(PeerRoutes.MEMBERS, members::members);
         serve(PeerRoutes.MEMBER, members::member);
         serve(PeerRoutes.FORECAST, members::forecast);
     }

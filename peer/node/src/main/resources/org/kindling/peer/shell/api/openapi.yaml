@@ -211,13 +211,14 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/Address"}
         - {name: validator, in: path, required: true, description: "the validator's key", schema: {type: string, pattern: "^[0-9a-f]{64}$"}}
+        - {$ref: "#/components/parameters/Partial"}
       responses:
         "200": {description: "Stake", content: {application/json: {schema: {$ref: "#/components/schemas/Stake"}}}}
         "503": {$ref: "#/components/responses/Problem"}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
   /v1/members:
-    get: {operationId: members, summary: "Present and former members of a network with members, in the order in which they joined", responses: {"200": {description: "Members", content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}, "503": {$ref: "#/components/responses/Problem"}}}
+    get: {operationId: members, summary: "Present and former members of a network with members, in the order in which they joined", parameters: [{$ref: "#/components/parameters/Partial"}], responses: {"200": {description: "Members", content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}, "400": {$ref: "#/components/responses/Problem"}, "503": {$ref: "#/components/responses/Problem"}}}
   /v1/members/{key}:
     get:
       operationId: member
@@ -395,6 +396,7 @@ components:
   securitySchemes:
     token: {type: http, scheme: bearer}
   parameters:
+    Partial: {name: partial, in: query, description: "while blocks below a snapshot are missing, answer without what stands in them instead of history-missing", schema: {type: boolean, default: false}}
     Address: {name: address, in: path, required: true, description: "bech32m with the network's prefix", schema: {type: string}}
     Count: {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
   responses:

@@ -103,7 +103,17 @@ public final class Members {
 
     /** Stores the first six bytes of the id, by which a wallet knows that no later transaction changed the name. */
     static void rename(StateChanges accounts, PublicKey member, Hash transaction) {
-        accounts.setNonce(EntryKind.RENAMED.at(member), transaction.bytes().longAt(0) >>> Short.SIZE);
+        accounts.setNonce(EntryKind.RENAMED.at(member), mark(transaction));
+    }
+
+    /** Whether no later transaction than this one has changed the name. */
+    public static boolean isLatestName(Function<Address, Account> accounts, PublicKey member, Hash naming) {
+        long renamed = number(accounts, EntryKind.RENAMED, member);
+        return renamed == 0 || renamed == mark(naming);
+    }
+
+    private static long mark(Hash transaction) {
+        return transaction.bytes().longAt(0) >>> Short.SIZE;
     }
 
     private static Address secretAt(int index) {

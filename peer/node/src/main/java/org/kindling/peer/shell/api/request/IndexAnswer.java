@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api.request;
 
 import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -48,6 +49,19 @@ public record IndexAnswer<T>(T value, Height height, Optional<Hash> block) {
                 .recover(failure -> failure instanceof RequestRejected
                         ? attempt(peer, query, result)
                         : Future.failedFuture(failure));
+    }
+
+    /** As {@link #complete}; with {@code partial=true}, a peer that lacks blocks below a snapshot answers with the others. */
+    public static <T, R> Future<R> completeUnlessPartial(
+            RoutingContext context,
+            PeerAccess peer,
+            Function<Index, T> query,
+            BiFunction<PeerView, IndexAnswer<T>, R> result) {
+        boolean isWanted = Parameters.flag(context, "partial");
+        return peer.ask(view -> isWanted && view.history().hasGap())
+                .compose(isPartial -> isPartial
+                        ? of(peer, query).compose(answer -> peer.ask(view -> result.apply(view, answer)))
+                        : complete(peer, query, result));
     }
 
     private static <T, R> Future<R> attempt(

@@ -91,6 +91,15 @@ public final class Parameters {
     }
 
     /** @param allowed what the parameter can be, for the error message */
+    /** False if it is absent. */
+    static boolean flag(RoutingContext context, String name) {
+        String text = context.queryParams().get(name);
+        if (text != null && !text.equals("true") && !text.equals("false")) {
+            throw bad(name, name + " is true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
     private static Optional<Long> number(RoutingContext context, String name, String allowed) {
         String text = context.queryParams().get(name);
         if (text == null) {

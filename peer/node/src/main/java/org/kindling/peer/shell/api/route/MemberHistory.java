@@ -119,16 +119,19 @@ final class MemberHistory {
         People people = new People(
                 view.spec().name(),
                 origins.entrySet().stream()
-                        .map(origin ->
-                                MemberAnswers.member(view, origin.getKey(), named(origin.getKey(), origin.getValue())))
+                        .map(origin -> MemberAnswers.member(
+                                view, origin.getKey(), named(view, origin.getKey(), origin.getValue())))
                         .toList());
         return people.members().stream()
                 .map(member -> people.isMachine(member) ? member.asMachine() : member)
                 .toList();
     }
 
-    private Provenance named(PublicKey member, Provenance origin) {
+    /** Below a snapshot, the transaction that has changed a name may not be here yet. */
+    private Provenance named(PeerView view, PublicKey member, Provenance origin) {
         return names.of(member)
+                .filter(name ->
+                        !view.history().hasGap() || Members.isLatestName(view::account, member, name.transaction()))
                 .map(name -> origin.named(names.shown(member), name.transaction()))
                 .orElse(origin);
     }

@@ -8,10 +8,12 @@ import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
 import org.kindling.api.member.RoleName;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.MemberAnswers;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.MemberRole;
@@ -32,14 +34,24 @@ public final class MemberRoutes {
 
     /** All present and former members, in the order in which they joined. */
     public Future<MembersAnswer> members() {
-        return IndexAnswer.complete(
-                peer,
-                index -> new MemberHistory(peer.spec(), index),
-                (view, history) -> new MembersAnswer(
-                        MemberAnswers.rules(view.spec().membership()),
-                        history.value().members(view),
-                        Optional.of(history.value().invitations()),
-                        Optional.of(MemberAnswers.waiting(view))));
+        return IndexAnswer.complete(peer, this::history, MemberRoutes::answer);
+    }
+
+    /** As {@link #members()}, or those known so far if the request allows that. */
+    public Future<MembersAnswer> members(RoutingContext context) {
+        return IndexAnswer.completeUnlessPartial(context, peer, this::history, MemberRoutes::answer);
+    }
+
+    private MemberHistory history(Index index) {
+        return new MemberHistory(peer.spec(), index);
+    }
+
+    private static MembersAnswer answer(PeerView view, IndexAnswer<MemberHistory> history) {
+        return new MembersAnswer(
+                MemberAnswers.rules(view.spec().membership()),
+                history.value().members(view),
+                Optional.of(history.value().invitations()),
+                Optional.of(MemberAnswers.waiting(view)));
     }
 
     /** What it would do to give a key a role. */

@@ -59,7 +59,8 @@ public final class Stakes {
         Address owner = Parameters.address(context, spec.addressPrefix());
         PublicKey validator = new PublicKey(
                 Parameters.hash(context, "validator", "the key of a validator").bytes());
-        return IndexAnswer.complete(
+        return IndexAnswer.completeUnlessPartial(
+                        context,
                         peer,
                         index -> index.history(Bond.of(owner, validator), LINES_MAX, ChainPosition.END),
                         (view, lines) -> holding(view, owner, validator, lines))
@@ -72,6 +73,7 @@ public final class Stakes {
                         view.head().height().value(),
                         height -> height > lines.height().value(),
                         height -> height - 1)
+                .limit(IndexAnswer.NEWEST_BLOCKS_MAX)
                 .mapToObj(Height::of);
         Stream<Height> indexed = lines.value().stream()
                 .filter(line -> !line.sent().isZero())

@@ -68,7 +68,7 @@ final class PublicRoutes {
         serve(
                 PeerRoutes.MEMBERS,
                 FROM_DISK * FROM_DISK,
-                context -> members.members().map(MembersAnswer::withoutPresence));
+                context -> members.members(context).map(MembersAnswer::withoutPresence));
         serve(PeerRoutes.MEMBER, FROM_MEMORY, context -> members.member(context).map(MemberAnswer::withoutPresence));
         serve(
                 PeerRoutes.FORECAST,

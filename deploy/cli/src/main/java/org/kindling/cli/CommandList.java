@@ -1,7 +1,6 @@
 package org.kindling.cli;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -10,49 +9,51 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The subcommands in the help of a command, without their aliases; those of {@code kindling} are grouped by task. */
 final class CommandList implements IHelpSectionRenderer {
-    private record Task(String title, List<String> commands) {}
+    /** In the order of the help. */
+    enum Task {
+        TRY("Try it out"),
+        START("Start or join a private network"),
+        RUN("Run a network"),
+        MEMBERS("Invite and manage members"),
+        PAY("Pay and look up"),
+        PROVE("Prove to others"),
+        CHECK("Check a running peer"),
+        MEASURE("Simulate and measure"),
+        HELP("Help and settings");
 
-    private static final List<Task> TASKS = List.of(
-            new Task("Try it out", List.of("demo", "up", "show")),
-            new Task("Start or join a private network", List.of("init", "join", "move")),
-            new Task("Run a network", List.of("network", "peer", "tracker", "host", "stop", "backup")),
-            new Task("Invite and manage members", List.of("capsule", "invite", "member")),
-            new Task("Pay and look up", List.of("wallet", "tx", "block")),
-            new Task("Check a running peer", List.of("status", "doctor", "peers", "confirm")),
-            new Task("Simulate and measure", List.of("compare", "lab", "bench")));
+        private final String title;
 
-    /** The heading of the commands that no task names. */
-    private static final String OTHERS = "Help and settings";
+        Task(String title) {
+            this.title = title;
+        }
+    }
 
     @Override
     public String render(Help help) {
-        Map<String, String> rest = new LinkedHashMap<>();
+        Map<String, String> described = new LinkedHashMap<>();
         for (CommandLine subcommand : help.commandSpec().subcommands().values()) {
             CommandSpec spec = subcommand.getCommandSpec();
             if (!spec.usageMessage().hidden()) {
-                rest.put(spec.name(), spec.usageMessage().description()[0]);
+                described.put(spec.name(), spec.usageMessage().description()[0]);
             }
         }
         if (help.commandSpec().parent() != null) {
-            return rest.isEmpty() ? "" : help.createTextTable(rest).toString();
+            return described.isEmpty() ? "" : help.createTextTable(described).toString();
         }
-        int width = rest.keySet().stream().mapToInt(String::length).max().orElse(0);
+        int width = described.keySet().stream().mapToInt(String::length).max().orElse(0);
         StringBuilder text = new StringBuilder();
-        for (Task task : TASKS) {
-            text.append(group(help, task, rest, width));
-        }
-        return text + group(help, new Task(OTHERS, List.copyOf(rest.keySet())), rest, width);
-    }
-
-    /** Removes the commands of a task from the rest. */
-    private static String group(Help help, Task task, Map<String, String> rest, int width) {
-        Map<String, String> rows = new LinkedHashMap<>();
-        for (String name : task.commands()) {
-            String description = rest.remove(name);
-            if (description != null) {
-                rows.put(name + " ".repeat(width - name.length()), description);
+        for (Task task : Task.values()) {
+            Map<String, String> rows = new LinkedHashMap<>();
+            for (TopCommand command : TopCommand.values()) {
+                String name = command.word();
+                if (command.task() == task && described.containsKey(name)) {
+                    rows.put(name + " ".repeat(width - name.length()), described.get(name));
+                }
+            }
+            if (!rows.isEmpty()) {
+                text.append(help.createHeading("%n" + task.title + "%n")).append(help.createTextTable(rows));
             }
         }
-        return rows.isEmpty() ? "" : help.createHeading("%n" + task.title() + "%n") + help.createTextTable(rows);
+        return text.toString();
     }
 }

@@ -12,6 +12,7 @@ import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Redaction;
 import org.kindling.protocol.crypto.NativeTls;
@@ -155,7 +156,11 @@ public final class Main {
         if (isService || settings.logLevel().isPresent() || System.getProperty(Logging.FILE) != null) {
             Logging.setLevel(settings.logLevel().orElse(isService ? "info" : "warn"));
         }
-        return new CommandLine.RunLast().execute(parsed);
+        int exitCode = new CommandLine.RunLast().execute(parsed);
+        if (!command.isUsageHelpRequested()) {
+            IgnoredOption.warnAfter(command.getCommandSpec());
+        }
+        return exitCode;
     }
 
     /** Rejects unknown arguments even if {@code --help} is given. */

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.kindling.api.json.JsonName;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.settings.Settings;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -58,6 +59,11 @@ final class OptionsCommand implements Runnable {
 
     @Override
     public void run() {
+        if (printer.isJson()
+                || !forgotten.isEmpty()
+                || spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+            IgnoredOption.warn(spec, "--markdown", "it formats only the table of all options");
+        }
         if (!forgotten.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--data")) {
             PeerSettings peer = new PeerSettings(spec.root(), data.directory());
             peer.requirePeer();

@@ -155,6 +155,21 @@ enum TopCommand {
         return isClient() || this == HELP || this == OPTIONS || this == COMPLETION || this == VERSION;
     }
 
+    /** The heading under which the help lists it. */
+    CommandList.Task task() {
+        return switch (this) {
+            case DEMO, UP, SHOW -> CommandList.Task.TRY;
+            case INIT, JOIN, MOVE -> CommandList.Task.START;
+            case NETWORK, PEER, TRACKER, HOST, STOP, BACKUP -> CommandList.Task.RUN;
+            case CAPSULE, INVITE, MEMBER -> CommandList.Task.MEMBERS;
+            case WALLET, TX, BLOCK, WATCH -> CommandList.Task.PAY;
+            case PROVE, VERIFY -> CommandList.Task.PROVE;
+            case STATUS, DOCTOR, PEERS, CONFIRM -> CommandList.Task.CHECK;
+            case COMPARE, LAB, BENCH -> CommandList.Task.MEASURE;
+            case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> CommandList.Task.HELP;
+        };
+    }
+
     /** Whether it reads the options of the other commands. */
     boolean readsAllCommands() {
         return this == OPTIONS || this == MAN_PAGES;

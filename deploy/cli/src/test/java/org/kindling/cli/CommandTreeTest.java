@@ -199,7 +199,16 @@ final class CommandTreeTest {
     void helpListsEachCommandOnceUnderItsTask() {
         String help = CommandOutput.by("--help").out();
 
-        assertThat(help).containsSubsequence("Run a network\n", "  stop ", "Pay and look up\n", "  wallet ");
+        assertThat(help)
+                .containsSubsequence(
+                        "Run a network\n",
+                        "  stop ",
+                        "Pay and look up\n",
+                        "  wallet ",
+                        "  watch ",
+                        "Prove to others\n",
+                        "  verify ",
+                        "Check a running peer\n");
         commandLine()
                 .getSubcommands()
                 .forEach((name, command) -> assertThat(help.lines())

@@ -1,6 +1,7 @@
 package org.kindling.client;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.client.http.RouteClient.Location;
 import org.kindling.client.http.UnreachableException;
+import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.files.ShellQuoting;
@@ -32,14 +34,19 @@ public record PeerDirectory(Path path) {
      * Where the peer listens now.
      *
      * <p>The token is given only after the peer at the URL has named the node id of this directory. Rationale: after a
-     * crash another peer may listen on the same port.
+     * crash another peer may listen on the same port. A private network demands it even for that question unless the
+     * URL is on loopback; there it is given while a process holds the directory.
      */
-    Location locate(boolean needsToken) throws UnreachableException {
+    public Location locate(boolean needsToken) throws UnreachableException {
         String url = read(URL_FILE);
+        boolean isLoopback = url.contains("://127.") || url.contains("://[::1]") || url.contains("://localhost:");
+        if (!isLoopback && Files.isReadable(path.resolve(TOKEN_FILE)) && DirectoryLock.isHeldElsewhere(path)) {
+            return withToken(read(URL_FILE), read(TOKEN_FILE));
+        }
         if (!needsToken) {
             return new Location(url, "");
         }
-        String token = read(TOKEN_FILE).toLowerCase(Locale.ROOT);
+        String token = read(TOKEN_FILE);
         NodeId answering;
         try {
             answering = PeerClient.of(url)
@@ -54,8 +61,12 @@ public record PeerDirectory(Path path) {
                     "another peer than that of '" + path + "' answers at " + url + "; restart the peer: " + start(),
                     null);
         }
+        return withToken(url, token);
+    }
+
+    private static Location withToken(String url, String token) {
         try {
-            return new Location(url, token);
+            return new Location(url, token.toLowerCase(Locale.ROOT));
         } catch (IllegalArgumentException damaged) {
             // The peer refuses the request, as with any other wrong token.
             return new Location(url, "");

@@ -9,7 +9,6 @@ import java.time.temporal.ChronoUnit;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.status.StatedTime;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -38,16 +37,13 @@ final class ConfirmDateCommand implements Runnable {
     @Mixin
     private PeerOption peer;
 
-    @Mixin
-    private TokenOption token;
-
     @Parameters(paramLabel = "YYYY-MM-DD", description = "Today's date, from a calendar and not from this machine.")
     private String date;
 
     @Override
     public void run() {
         StatedTime stated = new StatedTime(noon());
-        StatedTime own = peer.query(token, client -> client.call(PeerRoutes.CONFIRM_TIME.at(), stated));
+        StatedTime own = peer.query(client -> client.call(PeerRoutes.CONFIRM_TIME.at(), stated));
         printer.result(own, "confirmed; the time of the peer is " + own.time().truncatedTo(ChronoUnit.SECONDS));
     }
 

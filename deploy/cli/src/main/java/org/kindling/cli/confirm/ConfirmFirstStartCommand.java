@@ -3,7 +3,6 @@ package org.kindling.cli.confirm;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.status.FirstStartAnswer;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,12 +24,9 @@ final class ConfirmFirstStartCommand implements Runnable {
     @Mixin
     private PeerOption peer;
 
-    @Mixin
-    private TokenOption token;
-
     @Override
     public void run() {
-        FirstStartAnswer answer = peer.query(token, client -> client.call(PeerRoutes.CONFIRM_FIRST_START.at()));
+        FirstStartAnswer answer = peer.query(client -> client.call(PeerRoutes.CONFIRM_FIRST_START.at()));
         printer.result(
                 answer,
                 answer.wasAwaited()

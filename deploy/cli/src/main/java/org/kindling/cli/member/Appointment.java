@@ -2,7 +2,6 @@ package org.kindling.cli.member;
 
 import java.util.Optional;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.boundary.Forecast.Objection;
 import org.kindling.protocol.crypto.PublicKey;
@@ -13,8 +12,8 @@ public final class Appointment {
     private Appointment() {}
 
     /** States the effect, and fails unless a peer is ready to vote with this key or the step is forced. */
-    public static void check(PublicKey key, PeerOption peer, TokenOption token, Printer printer, boolean isForced) {
-        Prediction prediction = Prediction.afterContact(peer, token, key, Optional.of(MemberRole.VALIDATOR));
+    public static void check(PublicKey key, PeerOption peer, Printer printer, boolean isForced) {
+        Prediction prediction = Prediction.afterContact(peer, key, Optional.of(MemberRole.VALIDATOR));
         if (!prediction.isNewKey() || prediction.is(Objection.ALREADY_WAITING)) {
             return; // the peer refuses the join, with its reason
         }

@@ -10,7 +10,6 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -53,9 +52,6 @@ final class MemberDecision {
     private PeerOption peer;
 
     @Mixin
-    private TokenOption token;
-
-    @Mixin
     private FeeOption price;
 
     @Mixin
@@ -72,7 +68,7 @@ final class MemberDecision {
     /**
      * The result of a command.
      *
-     * @param decision as text; empty if nothing was signed, or only a notice
+     * @param decision as text; empty if nothing was signed
      * @param id of the transaction; empty if none was submitted
      */
     private record Outcome(
@@ -80,7 +76,17 @@ final class MemberDecision {
             Optional<String> decision,
             int missingApprovals,
             boolean isRepeated,
-            Optional<Hash> id) {
+            Optional<Hash> id,
+            boolean isNotice) {
+        Outcome(
+                Prediction prediction,
+                Optional<String> decision,
+                int missingApprovals,
+                boolean isRepeated,
+                Optional<Hash> id) {
+            this(prediction, decision, missingApprovals, isRepeated, id, /* isNotice= */ false);
+        }
+
         static Outcome unsigned(Prediction prediction) {
             return new Outcome(prediction, Optional.empty(), 0, false, Optional.empty());
         }
@@ -88,13 +94,13 @@ final class MemberDecision {
         Output output() {
             return new Output(
                     prediction.key(),
-                    RoleName.of(prediction.role()),
+                    RoleName.of(isNotice ? prediction.before() : prediction.role()),
                     prediction.isOfPeer() ? Optional.of(prediction.answer()) : Optional.empty(),
                     decision,
                     missingApprovals > 0 ? Optional.of(missingApprovals) : Optional.empty(),
                     isRepeated ? Optional.of(true) : Optional.empty(),
                     id,
-                    id.isPresent() && decision.isEmpty() ? Optional.of(true) : Optional.empty());
+                    isNotice ? Optional.of(true) : Optional.empty());
         }
     }
 
@@ -128,7 +134,7 @@ final class MemberDecision {
             names.confirmUnused(roster.name(key), key, 1, isForced || isDryRun, printer);
         }
         finish(roster, admin.exclusively(() -> {
-            Prediction prediction = Prediction.afterContact(peer, token, key, role);
+            Prediction prediction = Prediction.afterContact(peer, key, role);
             boolean isMistyped = role.isPresent()
                     ? MemberNames.isKey(member) && names.similar(member).isPresent()
                     : roster.invitation(key).isEmpty();
@@ -159,7 +165,7 @@ final class MemberDecision {
             if (content.isNotice()) {
                 throw new CommandFailed(ExitCode.REFUSED, "this is a notice, which needs no further approval");
             }
-            Prediction prediction = Prediction.afterContact(peer, token, content.member(), content.role());
+            Prediction prediction = Prediction.afterContact(peer, content.member(), content.role());
             return submit(roster, prediction, content, change.approvals());
         }));
     }
@@ -196,8 +202,7 @@ final class MemberDecision {
             return new Outcome(prediction, decision, missing, /* isRepeated= */ false, Optional.empty());
         }
         KeyPair sender = admin.keys(peer).get(0);
-        Hash id = price.send(sender, new Payload.ChangeMember(change), peer, token)
-                .id();
+        Hash id = price.send(sender, new Payload.ChangeMember(change), peer).id();
         printer.message("logged by the peer; takes effect with the next block");
         return new Outcome(prediction, decision, 0, /* isRepeated= */ false, Optional.of(id));
     }
@@ -215,7 +220,7 @@ final class MemberDecision {
                     .because(Fault.NOTICE_NEEDED.slug());
         }
         printer.message("this only gives " + label + " notice, because it is an administrator and its own key does not"
-                + " approve. Unless it objects, repeat this command in two days; until then it keeps its role");
+                + " approve. It can object for two days");
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
             return Outcome.unsigned(prediction);
@@ -223,9 +228,15 @@ final class MemberDecision {
         MemberChange.Content content = new MemberChange.Content(
                 roster.network(), prediction.key(), prediction.before(), prediction.sequence(), /* isNotice= */ true);
         MemberChange notice = new MemberChange(content, admin.approvals(List.of(), peer, content::sign));
-        Hash id = price.send(admin.keys(peer).get(0), new Payload.ChangeMember(notice), peer, token)
+        Hash id = price.send(admin.keys(peer).get(0), new Payload.ChangeMember(notice), peer)
                 .id();
-        return new Outcome(prediction, Optional.empty(), 0, /* isRepeated= */ false, Optional.of(id));
+        return new Outcome(
+                prediction,
+                Optional.of(text(notice)),
+                0,
+                /* isRepeated= */ false,
+                Optional.of(id),
+                /* isNotice= */ true);
     }
 
     /** The decision that waits for a block, as if this command had submitted it. */
@@ -285,7 +296,7 @@ final class MemberDecision {
                 waiting.untilReported(id, peer, printer);
                 Prediction change = outcome.prediction();
                 if (change.changesValidators()
-                        && outcome.decision().isPresent()
+                        && !outcome.isNotice()
                         && !change.validators().isEmpty()) {
                     ValidatorChange.await(
                             change.key(), change.validators().contains(change.key()), peer, waiting, printer);
@@ -293,6 +304,13 @@ final class MemberDecision {
             }
         } finally {
             printer.result(outcome.output(), id.hex());
+        }
+        if (outcome.isNotice()) {
+            throw new CommandFailed(
+                            ExitCode.NOT_READY,
+                            roster.label(outcome.prediction().key())
+                                    + " has got notice, and is still an administrator; repeat this command in two days")
+                    .because(Fault.NOTICE_NEEDED.slug());
         }
     }
 

@@ -7,10 +7,10 @@ import java.util.Optional;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -57,8 +57,9 @@ final class MemberRecoverCommand implements Runnable {
     private Printer printer;
 
     @Parameters(
-            paramLabel = "ADDRESS|NAME|TEXT",
-            description = "The account, or the recovery as another administrator's command has printed it.")
+            paramLabel = AccountArgument.LABEL + "|TEXT",
+            description = "The account, " + AccountArgument.FORMS
+                    + ", or the recovery as another administrator's command has printed it.")
     private String subject;
 
     @Mixin
@@ -69,9 +70,6 @@ final class MemberRecoverCommand implements Runnable {
 
     @Mixin
     private PeerOption peer;
-
-    @Mixin
-    private TokenOption token;
 
     @Mixin
     private FeeOption price;
@@ -87,9 +85,8 @@ final class MemberRecoverCommand implements Runnable {
 
     @Override
     public void run() {
-        Optional<Signers> named = signers.signers();
         Optional<KeyRecovery> earlier = parse();
-        if (named.isPresent() == earlier.isPresent()) {
+        if (signers.areNamed() == earlier.isPresent()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "name either an address and its new keys with --signer, or the text of a recovery");
         }
@@ -103,7 +100,8 @@ final class MemberRecoverCommand implements Runnable {
         KeyRecovery.Content content = content(
                 network,
                 address,
-                named.orElseGet(() -> earlier.orElseThrow().content().signers()));
+                peer.query(signers::signers)
+                        .orElseGet(() -> earlier.orElseThrow().content().signers()));
         if (earlier.filter(known -> !known.content().equals(content)).isPresent()) {
             throw refusal(
                     Fault.KEYS_CHANGED_SINCE, "this recovery is for another network, or the keys have changed since");
@@ -142,7 +140,7 @@ final class MemberRecoverCommand implements Runnable {
             printer.result(new Output(address, text, missing, Optional.empty()), text);
             return;
         }
-        Hash id = admin.exclusively(() -> price.send(sender, new PayloadV2.RecoverKeys(recovery), peer, token))
+        Hash id = admin.exclusively(() -> price.send(sender, new PayloadV2.RecoverKeys(recovery), peer))
                 .id();
         printer.message("the delay begins with the next block; its end is shown by: kindling wallet keys " + address);
         try {

@@ -1,9 +1,9 @@
 package org.kindling.cli.member;
 
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.member.People;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -28,10 +28,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExample:%n",
         footer = "  kindling member rename club/founder.wallet Treasurer --admin-key club/founder.wallet --data me")
 final class MemberRenameCommand implements Runnable {
-    @Parameters(
-            index = "0",
-            paramLabel = "MEMBER",
-            description = "Its name, key, address, wallet file or data directory.")
+    @Parameters(index = "0", paramLabel = "MEMBER", description = "The member: " + MemberNames.FORMS + ".")
     private String member;
 
     @Parameters(
@@ -49,9 +46,6 @@ final class MemberRenameCommand implements Runnable {
 
     @Mixin
     private PeerOption peer;
-
-    @Mixin
-    private TokenOption token;
 
     @Mixin
     private FeeOption price;
@@ -82,8 +76,11 @@ final class MemberRenameCommand implements Runnable {
             }
         }
         names.confirmUnused(name, key, 1, /* isForced= */ false, printer);
-        Hash id = admin.exclusively(() -> price.send(sender, payload, peer, token))
-                .id();
+        if (roster.name(key).equals(roster.people().network()) && !name.equals(roster.name(key))) {
+            printer.message("from now on pay the treasury as " + name + "; '" + People.FOUNDER
+                    + "' then means the key of the first computer");
+        }
+        Hash id = admin.exclusively(() -> price.send(sender, payload, peer)).id();
         try {
             waiting.untilReported(id, peer, printer);
         } finally {

@@ -5,7 +5,6 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -44,9 +43,6 @@ final class MemberRenewSecretCommand implements Runnable {
     private PeerOption peer;
 
     @Mixin
-    private TokenOption token;
-
-    @Mixin
     private FeeOption price;
 
     @Mixin
@@ -63,8 +59,7 @@ final class MemberRenewSecretCommand implements Runnable {
         byte[] secret = new byte[NetworkSecret.SIZE];
         new SecureRandom().nextBytes(secret);
         Payload payload = new PayloadV2.RenewSecret(new NetworkSecret(Bytes.wrap(secret)));
-        Hash id = admin.exclusively(() -> price.send(sender, payload, peer, token))
-                .id();
+        Hash id = admin.exclusively(() -> price.send(sender, payload, peer)).id();
         printer.message("from the next block on, trackers know the network by a new id; replace invitations that are"
                 + " still open, and allow that id at a tracker that serves only listed networks");
         try {

@@ -19,7 +19,6 @@ import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
@@ -86,9 +85,6 @@ public final class MoveCommand implements Runnable {
 
     @Mixin
     private PeerOption peer;
-
-    @Mixin
-    private TokenOption token;
 
     @Mixin
     private FeeOption price;
@@ -304,14 +300,14 @@ public final class MoveCommand implements Runnable {
     private Optional<String> decide(PublicKey key, Optional<MemberRole> role) {
         Roster roster = Roster.of(peer, printer);
         return admin.exclusively(() -> {
-            Prediction prediction = Prediction.afterContact(peer, token, key, role);
+            Prediction prediction = Prediction.afterContact(peer, key, role);
             Optional<String> objection = new Objections(roster, prediction, admin.asTyped()).words();
             if (objection.isPresent()) {
                 return objection;
             }
             MemberChange.Content content = new MemberChange.Content(roster.network(), key, role, prediction.sequence());
             MemberChange change = new MemberChange(content, admin.approvals(List.of(), peer, content::sign));
-            price.send(admin.keys(peer).get(0), new Payload.ChangeMember(change), peer, token);
+            price.send(admin.keys(peer).get(0), new Payload.ChangeMember(change), peer);
             return Optional.of("the decision waits for a block");
         });
     }
@@ -337,7 +333,7 @@ public final class MoveCommand implements Runnable {
     private void dial(Endpoint endpoint) {
         if (System.nanoTime() - nextDialNanos >= 0) {
             nextDialNanos = System.nanoTime() + DIAL_INTERVAL.toNanos();
-            peer.query(token, client -> {
+            peer.query(client -> {
                 client.addPeer(endpoint.toString());
                 return endpoint;
             });

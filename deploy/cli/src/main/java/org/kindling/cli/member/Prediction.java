@@ -13,7 +13,6 @@ import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.peer.boundary.Forecast.Objection;
@@ -40,11 +39,11 @@ record Prediction(PublicKey key, Optional<MemberRole> role, Answer<ForecastAnswe
     }
 
     /** Gives the peer of a new validator the chance to show that it runs: members are not linked to all others. */
-    static Prediction afterContact(PeerOption peer, TokenOption token, PublicKey key, Optional<MemberRole> role) {
+    static Prediction afterContact(PeerOption peer, PublicKey key, Optional<MemberRole> role) {
         Prediction first = ask(peer, key, role).orElseGet(() -> ofStatus(peer, key, role));
         Optional<String> endpoint = first.presence().flatMap(MemberAnswer.Presence::endpoint);
         if (first.is(Objection.NOT_LINKED) && endpoint.isPresent()) {
-            return first.afterDial(peer, token, endpoint.get());
+            return first.afterDial(peer, endpoint.get());
         }
         return first.is(Objection.NOT_SYNCED) ? first.onceReady(peer, () -> false) : first;
     }
@@ -70,10 +69,10 @@ record Prediction(PublicKey key, Optional<MemberRole> role, Answer<ForecastAnswe
         return new Prediction(key, role, Answer.of(forecast), false);
     }
 
-    private Prediction afterDial(PeerOption peer, TokenOption token, String endpoint) {
+    private Prediction afterDial(PeerOption peer, String endpoint) {
         Optional<KnownPeer> before = known(peer, endpoint);
         try {
-            peer.client(token).addPeer(endpoint);
+            peer.client().addPeer(endpoint);
         } catch (IOException | CommandFailed bannedOrWithoutToken) {
             return this;
         }
@@ -81,14 +80,14 @@ record Prediction(PublicKey key, Optional<MemberRole> role, Answer<ForecastAnswe
             return onceReady(peer, () -> failures(known(peer, endpoint)) > failures(before));
         } finally {
             if (before.filter(KnownPeer::manual).isEmpty()) {
-                forget(peer, token, endpoint);
+                forget(peer, endpoint);
             }
         }
     }
 
-    private static void forget(PeerOption peer, TokenOption token, String endpoint) {
+    private static void forget(PeerOption peer, String endpoint) {
         try {
-            peer.client(token).removePeer(endpoint);
+            peer.client().removePeer(endpoint);
         } catch (IOException e) {
             throw peer.failure(e);
         }

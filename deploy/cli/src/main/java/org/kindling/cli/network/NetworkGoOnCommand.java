@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.Terminal;
-import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -74,8 +74,8 @@ final class NetworkGoOnCommand implements Runnable {
 
     @Option(
             names = "--operator",
-            paramLabel = "FILE",
-            description = "Wallet file of the operator who signs; without it nothing is signed.")
+            paramLabel = "FILE|DIR",
+            description = "Wallet file or data directory of the operator who signs; without it nothing is signed.")
     private @Nullable Path operator;
 
     @Option(
@@ -86,8 +86,8 @@ final class NetworkGoOnCommand implements Runnable {
 
     @Option(
             names = {"--exclude", "--without"},
-            paramLabel = "KEY|FILE",
-            description = "Validator that is lost for good, by its key (64 hex digits) or its wallet file; may be"
+            paramLabel = AccountArgument.LABEL,
+            description = "Validator that is lost for good, " + AccountArgument.FORMS + "; may be"
                     + " repeated (default: all validators that do not vote).")
     private List<String> without = List.of();
 
@@ -112,9 +112,6 @@ final class NetworkGoOnCommand implements Runnable {
     private PeerOption peer;
 
     @Mixin
-    private TokenOption token;
-
-    @Mixin
     private WaitTargetOption waiting;
 
     @Override
@@ -122,7 +119,9 @@ final class NetworkGoOnCommand implements Runnable {
         if (save != null) {
             NewFile.requireAbsent(save);
         }
-        List<PublicKey> lost = without.stream().map(LedgerArguments::validator).toList();
+        List<PublicKey> lost = without.stream()
+                .map(text -> LedgerWords.of(peer).accounts().validator(text))
+                .toList();
         // A key in the settings must not turn a look into a signature.
         Optional<KeyPair> administrator = Optional.ofNullable(admin)
                 .filter(given -> spec.commandLine().getParseResult().hasMatchedOption(ADMIN_KEY))
@@ -140,7 +139,7 @@ final class NetworkGoOnCommand implements Runnable {
         } else if (operator == null) {
             inspect(stuck, recoveryStatement, printer);
         } else {
-            sign(stuck, recoveryStatement, passphrase.read(operator), printer);
+            sign(stuck, recoveryStatement, passphrase.readAny(operator), printer);
         }
     }
 
@@ -188,8 +187,7 @@ final class NetworkGoOnCommand implements Runnable {
                             + " FILE --data DIR");
             return;
         }
-        Hash id = price.send(key, new Payload.GoOn(signed.recovery()), peer, token)
-                .id();
+        Hash id = price.send(key, new Payload.GoOn(signed.recovery()), peer).id();
         printer.message("logged by the peer; blocks become final again soon after this transaction is in a block");
         printer.message("then replace the backups of the remaining validators: an earlier one lacks this exclusion");
         printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(id)), id.hex());

@@ -16,7 +16,6 @@ import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -105,9 +104,6 @@ final class NetworkUpgradeCommand implements Runnable {
 
     @Mixin
     private PeerOption peer;
-
-    @Mixin
-    private TokenOption token;
 
     @Mixin
     private WaitOption waitOption;
@@ -233,7 +229,7 @@ final class NetworkUpgradeCommand implements Runnable {
         keys.forEach(key -> approvals.put(key.publicKey(), content.approve(key, serial)));
         ProposalRequest request =
                 ProposalRequest.of(new RuleChange(content, List.copyOf(approvals.values()), List.of()));
-        RulesAnswer after = peer.query(token, client -> client.call(PeerRoutes.PROPOSE.at(), request));
+        RulesAnswer after = peer.query(client -> client.call(PeerRoutes.PROPOSE.at(), request));
         boolean isOutvoted = after.proposals().stream()
                 .filter(proposal -> !proposal.rules().equals(content.rules())
                         || proposal.fromHeight() != content.from().value())

@@ -1,6 +1,5 @@
 package org.kindling.cli.option;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.kindling.cli.support.CommandFailed;
@@ -12,7 +11,6 @@ import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 
@@ -49,11 +47,6 @@ public final class LedgerArguments {
         return text.toLowerCase(Locale.ROOT).startsWith(prefix + "1");
     }
 
-    /** Resolves a validator given by its key or by the wallet file that contains it. */
-    public static PublicKey validator(String keyOrFile) {
-        return isHash(keyOrFile) ? PublicKey.fromHex(keyOrFile) : WalletFile.publicKey(Path.of(keyOrFile));
-    }
-
     public static Hash transactionId(String text) {
         if (!isHash(text)) {
             throw new CommandFailed(ExitCode.USAGE, "'" + text + "' is not a transaction id (64 hex digits)");
@@ -61,7 +54,7 @@ public final class LedgerArguments {
         return Hash.fromHex(text.toLowerCase(Locale.ROOT));
     }
 
-    private static boolean isHash(String text) {
+    static boolean isHash(String text) {
         return text.matches("[0-9a-fA-F]{64}");
     }
 
@@ -71,24 +64,6 @@ public final class LedgerArguments {
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
-    }
-
-    /** The key of a wallet, of a data directory, or in hex. A mistyped one is refused where that can be told. */
-    public static PublicKey signer(String keyOrFile) {
-        if (keyOrFile.toLowerCase(Locale.ROOT).startsWith(PREFIX + "1") && !Files.exists(Path.of(keyOrFile))) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "'" + keyOrFile
-                            + "' is an address; its owner prints the key with: kindling wallet address FILE --key");
-        }
-        if (!isHash(keyOrFile)) {
-            return publicKey(Path.of(keyOrFile));
-        }
-        PublicKey key = PublicKey.fromHex(keyOrFile);
-        if (!SignatureRule.isUsable(key)) {
-            throw new CommandFailed(ExitCode.USAGE, "no wallet has the key " + keyOrFile + "; copy it again");
-        }
-        return key;
     }
 
     /** Of a wallet, or of the node key in a data directory; needs no passphrase. */

@@ -1,8 +1,6 @@
 package org.kindling.cli.option;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,26 +11,25 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
-import org.kindling.api.member.RoleName;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.client.PeerClient;
-import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.Unit;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 
 /** The words of people for what the ledger counts: the names of members, and amounts in the network's unit. */
 public final class LedgerWords {
+    private static final SoFar<People> NOBODY = new SoFar<>(new People("", List.of()), Optional.empty());
+
     private final String prefix;
     private final Unit unit;
-    private final Supplier<People> source;
-    private @Nullable People people;
+    private final Supplier<SoFar<People>> source;
+    private @Nullable SoFar<People> known;
     private @Nullable Map<String, MemberAnswer> byAddress;
 
-    private LedgerWords(String prefix, Unit unit, Supplier<People> source) {
+    private LedgerWords(String prefix, Unit unit, Supplier<SoFar<People>> source) {
         this.prefix = prefix;
         this.unit = unit;
         this.source = source;
@@ -42,11 +39,10 @@ public final class LedgerWords {
     public static LedgerWords of(PeerClient peer, NetworkAnswer network) {
         return new LedgerWords(network.addressPrefix(), network.amounts(), () -> {
             try {
-                return new People(
-                        network.name(),
-                        Memberships.hasMembers(network)
-                                ? peer.call(PeerRoutes.MEMBERS.at()).members()
-                                : List.of());
+                return Memberships.hasMembers(network)
+                        ? SoFar.read(peer, PeerRoutes.MEMBERS.at())
+                                .map(answer -> new People(network.name(), answer.members()))
+                        : NOBODY;
             } catch (IOException e) {
                 throw CommandFailed.ofRequest(e);
             }
@@ -59,7 +55,7 @@ public final class LedgerWords {
 
     /** Without a peer there are no names. */
     public static LedgerWords offline(String prefix, Unit unit) {
-        return new LedgerWords(prefix, unit, () -> new People("", List.of()));
+        return new LedgerWords(prefix, unit, () -> NOBODY);
     }
 
     public String prefix() {
@@ -80,42 +76,14 @@ public final class LedgerWords {
         return name(address).isEmpty() ? address : address + " (" + name(address) + ")";
     }
 
-    /** An address, or the name of exactly one present member. */
-    public Address recipient(String text) {
-        if (LedgerArguments.isAddress(prefix, text)) {
-            return LedgerArguments.parse(prefix, text);
-        }
-        MemberAnswer member = member(text)
-                .orElseThrow(() -> new CommandFailed(
-                        ExitCode.USAGE,
-                        "'" + text + "' is not an address of this network"
-                                + (people().members().isEmpty() ? "" : ", nor a name in 'kindling member list'")
-                                + "; addresses begin with " + prefix + "1 and contain a checksum"));
-        if (member.role() == RoleName.NONE) {
-            throw new CommandFailed(
-                            ExitCode.USAGE,
-                            People.name(member)
-                                    + " is no longer a member; to pay that account nevertheless, use its address: "
-                                    + address(member))
-                    .because("former-member");
-        }
-        return Address.of(member.key());
+    /** Finds the accounts that arguments name. */
+    public AccountArgument accounts() {
+        return new AccountArgument(prefix, this::known);
     }
 
-    /** The key of a wallet file or a data directory, or else of the present or former member with this name. */
-    public PublicKey owner(String text) {
-        Path file = Path.of(text);
-        // The treasury has the name of the directory with its keys.
-        boolean hasKey =
-                Files.exists(Files.isDirectory(file) ? NodeKeyFile.in(file).path() : file);
-        return (hasKey ? Optional.<PublicKey>empty() : member(text).map(MemberAnswer::key))
-                .orElseGet(() -> LedgerArguments.publicKey(file));
-    }
-
-    /** The address as given, or that of {@link #owner}. */
+    /** The address of the account that an argument names. */
     public String address(String text) {
-        return (LedgerArguments.isAddress(prefix, text) ? LedgerArguments.parse(prefix, text) : Address.of(owner(text)))
-                .text(prefix);
+        return accounts().address(text).text(prefix);
     }
 
     public Amount amount(String text) {
@@ -147,25 +115,24 @@ public final class LedgerWords {
         return Optional.ofNullable(byAddress.get(address));
     }
 
-    private Optional<MemberAnswer> member(String name) {
-        List<MemberAnswer> found = people().called(name);
-        if (found.size() > 1) {
-            throw new CommandFailed(
-                            ExitCode.USAGE,
-                            "'" + name + "' is the name of " + found.size()
-                                    + (found.get(0).role() == RoleName.NONE ? " former" : "")
-                                    + " members; use one of their addresses: "
-                                    + found.stream().map(this::address).collect(Collectors.joining(", ")))
-                    .because("ambiguous-member");
+    /** A warning if a recipient was found among the first members only. */
+    public Optional<String> doubt() {
+        return Optional.ofNullable(known)
+                .flatMap(SoFar::missing)
+                .map(
+                        missing ->
+                                "warning: this peer still fetches the history, so it would not notice a later member of the same name");
+    }
+
+    private SoFar<People> known() {
+        if (known == null) {
+            known = source.get();
         }
-        return found.stream().findFirst();
+        return known;
     }
 
     private People people() {
-        if (people == null) {
-            people = source.get();
-        }
-        return people;
+        return known().value();
     }
 
     private String address(MemberAnswer member) {

@@ -2,6 +2,7 @@ package org.kindling.cli.option;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.NoSuchFileException;
@@ -16,9 +17,12 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.PeerClient;
+import org.kindling.client.PeerDirectory;
+import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.files.DirectoryLock;
 import org.kindling.files.TextFile;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -32,6 +36,7 @@ import picocli.CommandLine.Spec;
  */
 public final class PeerOption {
     private static final int PORT_MAX = 65_535;
+    private static final String TOKEN_REMEDY = "name a copy of its api.token with --token-file FILE";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -49,14 +54,16 @@ public final class PeerOption {
             description = "URL of the peer's API, if its data directory is on another machine.")
     private @Nullable String api;
 
-    /** Runs requests that need no token, and converts their errors to messages and exit codes. */
-    public <T> T query(Query<T> query) {
-        return run(query, client());
-    }
+    @Mixin
+    private TokenOption token;
 
-    /** As {@link #query(Query)}, with authorisation to make changes. */
-    public <T> T query(TokenOption token, Query<T> query) {
-        return run(query, client(token));
+    /** Runs requests, and converts their errors to messages and exit codes. */
+    public <T> T query(Query<T> query) {
+        try {
+            return query.run(client());
+        } catch (IOException e) {
+            throw failure(e);
+        }
     }
 
     /** The answer of a route without parameters. */
@@ -69,49 +76,43 @@ public final class PeerOption {
         return query(client -> client.answer(target));
     }
 
-    /** A client for reading, whose errors the caller converts with {@link #failure}. Sends no request yet. */
-    public PeerClient client() {
-        Optional<Path> directoryPath = directory();
-        if (directoryPath.isEmpty()) {
-            return PeerClient.of(url());
-        }
-        DirectoryProbe.rejectFile(directoryPath.get());
-        return PeerClient.of(directoryPath.get());
-    }
-
     /**
-     * As {@link #client()}, with authorisation to make changes. A missing token is an error only at the first change.
-     *
-     * @param token takes precedence over the token in the data directory
+     * A client whose errors the caller converts with {@link #failure}. Sends no request yet. For changes, {@code
+     * --token-file} takes precedence over the token in the data directory.
      */
-    public PeerClient client(TokenOption token) {
-        PeerClient reader = client();
-        Optional<String> given = token.token();
-        if (given.isEmpty() && directory().isPresent()) {
-            return reader;
+    public PeerClient client() {
+        Optional<Path> local = directory();
+        local.ifPresent(DirectoryProbe::rejectFile);
+        if (local.isPresent()) {
+            PeerDirectory files = new PeerDirectory(local.get());
+            return PeerClient.of(needsToken -> {
+                Optional<String> given = needsToken ? token.token() : Optional.empty();
+                return given.isPresent()
+                        ? new RouteClient.Location(files.locate(false).url(), given.get())
+                        : files.locate(needsToken);
+            });
         }
+        String url = url();
         return PeerClient.of(needsToken -> {
-            String url = reader.url();
-            if (needsToken && given.isEmpty()) {
+            if (needsToken && token.token().isEmpty()) {
                 throw new CommandFailed(
-                        ExitCode.USAGE,
-                        "the peer at " + url
-                                + " accepts changes only with its token; name a file that contains it with --token-file FILE");
+                        ExitCode.USAGE, "the peer at " + url + " accepts changes only with its token; " + TOKEN_REMEDY);
             }
-            return new RouteClient.Location(url, needsToken ? given.get() : "");
+            return new RouteClient.Location(url, token.token().orElse(""));
         });
-    }
-
-    private <T> T run(Query<T> query, PeerClient client) {
-        try {
-            return query.run(client);
-        } catch (IOException e) {
-            throw failure(e);
-        }
     }
 
     /** The message and the exit code for an error of a client of this peer. */
     public CommandFailed failure(IOException error) {
+        if (error instanceof ProblemException refused
+                && refused.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                && directory().isEmpty()
+                && token.token().isEmpty()) {
+            return new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the peer of a private network answers other machines only with its token; " + TOKEN_REMEDY,
+                    error);
+        }
         boolean isStopped =
                 error.getCause() instanceof ConnectException || error.getCause() instanceof NoSuchFileException;
         return directory()

@@ -11,7 +11,7 @@ import org.kindling.files.TextFile;
 import org.kindling.protocol.Printable;
 import picocli.CommandLine.Option;
 
-/** {@code --token-file}: authorises changes to a peer whose data directory is on another machine. */
+/** {@code --token-file}: the token of a peer whose data directory is on another machine. */
 public final class TokenOption {
     @Option(
             names = "--token-file",
@@ -19,7 +19,7 @@ public final class TokenOption {
             description = "With --api: file that contains the API token, such as a copy of the peer's api.token.")
     private @Nullable Path file;
 
-    /** Rationale: a descriptor can be read only once, and a command may make several changes. */
+    /** Rationale: a descriptor can be read only once, and a command makes several requests. */
     private @Nullable String token;
 
     /** The token in the file; empty if no file is named. */

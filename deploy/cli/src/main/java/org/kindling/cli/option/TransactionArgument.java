@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.wallet.NotarisationsAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
@@ -32,7 +34,9 @@ public final class TransactionArgument {
         if (isHex && peer.query(client -> client.transaction(hash)).isPresent()) {
             return hash;
         }
-        return peer.query(client -> client.find(PeerRoutes.NOTARISATIONS.at(hash.hex())))
+        // An id is looked up by every release, so its own refusal is the true one.
+        Target<Void, NotarisationsAnswer> search = PeerRoutes.NOTARISATIONS.at(hash.hex());
+        return peer.query(client -> isHex ? client.find(search) : Optional.of(client.call(search)))
                 .flatMap(found -> found.transactions().stream().findFirst())
                 .map(TransactionAnswer::id)
                 .or(() -> Optional.of(hash).filter(any -> isHex))

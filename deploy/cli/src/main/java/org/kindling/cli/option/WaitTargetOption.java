@@ -14,6 +14,7 @@ import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.client.NotConfirmedException;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code --wait} and {@code --timeout}: wait until a transaction has reached a state. */
-public final class WaitTargetOption {
+public final class WaitTargetOption implements IgnoredOption.Source {
     /** States of finality in which a transaction takes longer than usual to become final. */
     private static final Set<FinalitySummary.State> DELAYS =
             Set.of(FinalitySummary.State.STALLED, FinalitySummary.State.WAITING);
@@ -43,6 +44,18 @@ public final class WaitTargetOption {
     @Mixin
     private WaitOption waitOption;
 
+    private boolean hasWaited;
+
+    @Override
+    public Optional<IgnoredOption> ignored() {
+        return hasWaited
+                ? Optional.empty()
+                : Optional.of(
+                        waitTarget == null
+                                ? new IgnoredOption("--timeout", "the command waits only with --wait")
+                                : new IgnoredOption("--wait", "no transaction was submitted; nothing has changed yet"));
+    }
+
     /**
      * With {@code --wait final}, also waits for a consequence of the transaction.
      *
@@ -51,6 +64,7 @@ public final class WaitTargetOption {
      */
     public boolean thenUntil(String what, Duration least, Supplier<Optional<String>> missing) {
         if (needsFinality()) {
+            hasWaited = true;
             waitOption.untilAfter(what, least, missing);
         }
         return needsFinality();
@@ -113,18 +127,19 @@ public final class WaitTargetOption {
      * @param exit exit of the validator as the API reports it; empty if it has a stake again
      */
     public void untilExited(Duration least, Supplier<Optional<ValidatorExit>> exit, Printer printer) {
-        boolean hasWaited = thenUntil(
+        boolean isAwaited = thenUntil(
                 "the validator to be no longer needed",
                 least,
                 () -> exit.get()
                         .filter(now -> now.state() == ValidatorExit.State.NEEDED)
                         .map(now -> "it " + now.words()));
-        if (hasWaited) {
+        if (isAwaited) {
             exit.get().ifPresent(now -> printer.message("the validator " + now.words()));
         }
     }
 
     private Answer<TransactionAnswer> watch(Hash id, Poll poll) {
+        hasWaited = true;
         waitOption.until(words(poll.waitTarget), () -> poll.peer.query(client -> poll.missing(id, client)));
         return poll.peer.answer(PeerRoutes.TRANSACTION.at(id.hex()));
     }

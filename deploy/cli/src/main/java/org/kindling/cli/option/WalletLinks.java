@@ -16,11 +16,11 @@ public final class WalletLinks {
 
     /** The link of a peer, without an invitation; warns if phones cannot open it. */
     public static WalletLink of(PeerOption peer, Printer printer) {
-        Optional<WalletsAnswer> wallets = peer.query(client -> client.find(PeerRoutes.WALLETS.at()));
-        Optional<String> warning = wallets.flatMap(WalletsAnswer::listener)
+        WalletsAnswer wallets = peer.read(PeerRoutes.WALLETS);
+        Optional<String> warning = wallets.listener()
                 .flatMap(WalletsAnswer.Listener::warning)
                 .map(problem -> problem.words() + "; " + problem.remedy());
-        String text = wallets.flatMap(WalletsAnswer::link)
+        String text = wallets.link()
                 .orElseThrow(() -> new CommandFailed(
                                 ExitCode.NOT_READY,
                                 warning.orElse(

@@ -11,7 +11,6 @@ import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.api.link.FailedDial;
 import org.kindling.api.status.InstructionRequest;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.identity.Endpoint;
@@ -47,9 +46,6 @@ final class PeersAddCommand implements Runnable {
     @Mixin
     private PeerOption peer;
 
-    @Mixin
-    private TokenOption token;
-
     @Parameters(
             paramLabel = "HOST:PORT",
             converter = EndpointConverter.class,
@@ -59,10 +55,8 @@ final class PeersAddCommand implements Runnable {
     @Override
     public void run() {
         Instant since = Instant.now();
-        peer.query(
-                token,
-                client -> client.call(
-                        PeerRoutes.INSTRUCT.at(INSTRUCTION), new InstructionRequest(Optional.of(endpoint.toString()))));
+        peer.query(client -> client.call(
+                PeerRoutes.INSTRUCT.at(INSTRUCTION), new InstructionRequest(Optional.of(endpoint.toString()))));
         Outcome outcome = outcome(since);
         printer.result(
                 new Result(outcome.failure(), INSTRUCTION, endpoint.toString(), outcome.state(), outcome.detail()),

@@ -12,7 +12,6 @@ import org.kindling.api.link.PeersAnswer;
 import org.kindling.api.status.InstructionAnswer;
 import org.kindling.api.status.InstructionRequest;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
@@ -106,17 +105,14 @@ public final class PeersCommand implements Runnable {
             })
     void remove(
             @Mixin PeerOption target,
-            @Mixin TokenOption token,
             @Parameters(
                             paramLabel = "HOST:PORT",
                             converter = PeersAddCommand.EndpointConverter.class,
                             description = "Address as it was added.")
                     Endpoint endpoint,
             @Mixin Printer output) {
-        Answer<InstructionAnswer> answer = target.query(
-                token,
-                client -> client.answer(
-                        PeerRoutes.INSTRUCT.at("unfriend"), new InstructionRequest(Optional.of(endpoint.toString()))));
+        Answer<InstructionAnswer> answer = target.query(client -> client.answer(
+                PeerRoutes.INSTRUCT.at("unfriend"), new InstructionRequest(Optional.of(endpoint.toString()))));
         output.result(answer, "removed " + endpoint);
     }
 
@@ -137,7 +133,6 @@ public final class PeersCommand implements Runnable {
             })
     void ban(
             @Mixin PeerOption target,
-            @Mixin TokenOption token,
             @Parameters(
                             paramLabel = "NODE|HOST",
                             converter = SubjectConverter.class,
@@ -157,8 +152,8 @@ public final class PeersCommand implements Runnable {
                     String reason,
             @Mixin Printer output) {
         long seconds = Durations.positive("--for", duration).toSeconds();
-        Answer<BansAnswer> answer = target.query(
-                token, client -> client.answer(PeerRoutes.BAN.at(), new BanRequest(subject, seconds, reason)));
+        Answer<BansAnswer> answer =
+                target.query(client -> client.answer(PeerRoutes.BAN.at(), new BanRequest(subject, seconds, reason)));
         boolean isNode = subject.strip().matches("[0-9a-fA-F]{40}");
         output.result(answer, "banned for " + duration + ": " + (isNode ? "node " : "host ") + subject);
     }
@@ -171,13 +166,12 @@ public final class PeersCommand implements Runnable {
             footer = "  kindling peers unban 203.0.113.7 --data me")
     void unban(
             @Mixin PeerOption target,
-            @Mixin TokenOption token,
             @Parameters(
                             paramLabel = "NODE|HOST",
                             description = "Node id, IP address or host name, as 'kindling peers bans' lists it.")
                     String subject,
             @Mixin Printer output) {
-        Answer<BansAnswer> answer = target.query(token, client -> unban(client, subject));
+        Answer<BansAnswer> answer = target.query(client -> unban(client, subject));
         output.result(answer, "unbanned: " + subject);
     }
 

@@ -14,12 +14,12 @@ import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.client.PeerClient;
+import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
@@ -52,10 +52,11 @@ final class PeersPublishCommand implements Runnable {
     @Mixin
     private PeerOption peer;
 
-    @Mixin
-    private TokenOption token;
-
-    @Option(names = "--wallet", paramLabel = "FILE", required = true, description = "Wallet that pays the fee.")
+    @Option(
+            names = "--wallet",
+            paramLabel = "FILE|DIR",
+            required = true,
+            description = "Wallet that pays the fee, or the data directory of a peer.")
     private Path wallet;
 
     @Mixin
@@ -71,11 +72,11 @@ final class PeersPublishCommand implements Runnable {
 
     @Override
     public void run() {
-        KeyPair key = passphrase.read(wallet);
-        SubmitAnswer answer = WalletFile.exclusively(wallet, () -> {
+        KeyPair key = passphrase.readAny(wallet);
+        SubmitAnswer answer = WalletFile.exclusively(NodeKey.file(wallet), () -> {
             PeerRecord record = peer.query(client -> unpublishedRecord(client, key));
             Payload payload = new Payload.Inscription(AnchoredRecord.content(record));
-            return price.send(key, payload, peer, token);
+            return price.send(key, payload, peer);
         });
         printer.result(answer, answer.id().hex());
     }

@@ -13,6 +13,7 @@ import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -43,9 +44,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class WatchCommand implements Runnable {
     @Parameters(
-            paramLabel = "FILE|DIR|ADDRESS|NAME",
+            paramLabel = AccountArgument.LABEL,
             arity = "0..16",
-            description = "Only transactions of these accounts (default: all).")
+            description = "Only transactions of these accounts, " + AccountArgument.FORMS + " (default: all).")
     private List<String> accounts = List.of();
 
     @Option(

@@ -32,6 +32,12 @@ public final class CommandFailed extends RuntimeException {
 
     /** The failure of a request to a peer or a tracker. */
     public static CommandFailed ofRequest(IOException error) {
+        if (error instanceof ProblemException refused && refused.isUnknownPath()) {
+            return new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the running release is too old to answer this; update it and start it again, or ask another one")
+                    .because("peer-too-old");
+        }
         return error instanceof ProblemException refused
                 ? new CommandFailed(
                         exitCode(refused.status()), error.getMessage() + " (" + refused.fault() + ")", error)

@@ -1,15 +1,36 @@
 package org.kindling.cli.support;
 
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Says that an option has no effect. Rationale: a refusal would break scripts whose result is right. */
-public final class IgnoredOption {
-    private IgnoredOption() {}
+/**
+ * An option that has no effect in this run of its command.
+ *
+ * @param name such as {@code --wait}
+ * @param why follows "because"
+ */
+public record IgnoredOption(String name, String why) {
+    /** A command, or a group of its options, that knows after the run whether one was left unused. */
+    public interface Source {
+        Optional<IgnoredOption> ignored();
+    }
 
-    /** Warns only if the option was typed: a setting may be meant for another command. */
-    public static void warn(CommandSpec command, String option, String why) {
-        if (command.commandLine().getParseResult().hasMatchedOption(option)) {
-            new Printer(command).message("warning: " + option + " has no effect: " + why);
+    /** Warns if the option was typed. A setting is meant for many commands, so it gets no warning. */
+    public static void warn(CommandSpec command, String name, String why) {
+        if (command.commandLine().getParseResult().hasMatchedOption(name)) {
+            new Printer(command).message("warning: " + name + " has no effect, because " + why);
         }
+    }
+
+    /** Asks a command that has ended well, and all its groups of options. */
+    public static void warnAfter(CommandSpec command) {
+        warnAfter(command, command);
+    }
+
+    private static void warnAfter(CommandSpec command, CommandSpec part) {
+        if (part.userObject() instanceof Source source) {
+            source.ignored().ifPresent(option -> warn(command, option.name(), option.why()));
+        }
+        part.mixins().values().forEach(mixin -> warnAfter(command, mixin));
     }
 }

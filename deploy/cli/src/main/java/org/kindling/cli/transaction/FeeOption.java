@@ -7,7 +7,6 @@ import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
@@ -44,9 +43,9 @@ public final class FeeOption {
     private String validFor;
 
     /** Signs the next transaction of this key, and submits it. */
-    public SubmitAnswer send(KeyPair key, Payload payload, PeerOption peer, TokenOption token) {
+    public SubmitAnswer send(KeyPair key, Payload payload, PeerOption peer) {
         Transaction transaction = peer.query(client -> sign(next(client, client.network(), key), payload));
-        return Sending.send(transaction, peer, token);
+        return Sending.send(transaction, peer);
     }
 
     /** The next transaction of this key, not signed yet. */

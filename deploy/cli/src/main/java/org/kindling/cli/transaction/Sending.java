@@ -10,7 +10,6 @@ import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.OutcomeUnknownException;
@@ -28,15 +27,14 @@ import org.kindling.protocol.ledger.Transaction;
 public final class Sending {
     private Sending() {}
 
-    public static SubmitAnswer send(Transaction transaction, PeerOption peer, TokenOption token) {
-        return send(new SignedPayload(transaction, Optional.empty()), peer, token)
-                .transaction();
+    public static SubmitAnswer send(Transaction transaction, PeerOption peer) {
+        return send(new SignedPayload(transaction, Optional.empty()), peer).transaction();
     }
 
     /** Does not wait for a peer that is busy or not running: its user is there to decide. */
-    public static Receipt send(SignedPayload payload, PeerOption peer, TokenOption token) {
+    public static Receipt send(SignedPayload payload, PeerOption peer) {
         try {
-            PeerClient client = peer.client(token);
+            PeerClient client = peer.client();
             requireRightDate(client);
             return new TransactionSender(client, Duration.ZERO).send(payload);
         } catch (IOException e) {

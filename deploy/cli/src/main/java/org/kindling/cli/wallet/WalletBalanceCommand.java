@@ -9,6 +9,7 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.api.status.OwnValidatorStatus;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExample:%n",
         footer = "  kindling wallet balance alice.wallet --data me")
 final class WalletBalanceCommand implements Runnable {
-    @Parameters(paramLabel = "FILE|DIR|ADDRESS|NAME")
+    @Parameters(paramLabel = AccountArgument.LABEL, description = "The account, " + AccountArgument.FORMS + ".")
     private String wallet;
 
     @Mixin
@@ -49,17 +50,16 @@ final class WalletBalanceCommand implements Runnable {
     public void run() {
         NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
         String prefix = network.addressPrefix();
-        Optional<PublicKey> key = LedgerArguments.isAddress(prefix, wallet)
-                ? Optional.empty()
-                : Optional.of(LedgerWords.of(peer.client(), network).owner(wallet));
+        Optional<PublicKey> key =
+                LedgerWords.of(peer.client(), network).accounts().keyUnlessAddress(wallet);
         String address = key.map(Address::of)
                 .orElseGet(() -> LedgerArguments.parse(prefix, wallet))
                 .text(prefix);
         Answer<AccountAnswer> account = peer.answer(PeerRoutes.ACCOUNT.at(address));
         KeysText.warning(account.value()).ifPresent(printer::message);
         // Empty in a network without validators, and for an address, whose public key is unknown.
-        Optional<StakeAnswer> stake =
-                key.flatMap(own -> peer.query(client -> client.find(PeerRoutes.STAKE.at(address, own.hex()))));
+        Optional<StakeAnswer> stake = key.flatMap(own -> peer.query(
+                client -> client.find(PeerRoutes.STAKE.at(address, own.hex()).with("partial", "true"))));
         if (printer.isJson()) {
             printer.json(new Result(
                     account,

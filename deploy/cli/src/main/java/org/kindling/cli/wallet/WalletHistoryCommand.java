@@ -17,12 +17,14 @@ import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.HistoryAnswer.Line;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.HistoryPage;
@@ -32,8 +34,10 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code kindling wallet history}: payments, rewards and other transactions of an address. */
 @Command(
@@ -67,7 +71,10 @@ final class WalletHistoryCommand implements Runnable {
     private static final List<String> TABLE_COLUMNS =
             List.of("height", "time", "kind", "received", "sent", "from/to", "id");
 
-    @Parameters(paramLabel = "FILE|DIR|ADDRESS|NAME")
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = AccountArgument.LABEL, description = "The account, " + AccountArgument.FORMS + ".")
     private String wallet;
 
     @Mixin
@@ -78,7 +85,8 @@ final class WalletHistoryCommand implements Runnable {
             defaultValue = "20",
             paramLabel = "N",
             converter = Count.Lines.class,
-            description = "Number of entries, at most 100 (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Number of entries, at most 100 (default: ${DEFAULT-VALUE}; all with --csv, --since or --until).")
     private int count;
 
     @Option(names = "--all", description = "List all entries.")
@@ -138,7 +146,23 @@ final class WalletHistoryCommand implements Runnable {
         LedgerWords words = LedgerWords.of(peer);
         String address = words.address(wallet);
         requireIndexed(address);
-        History history = read(address, isAll ? Integer.MAX_VALUE : count);
+        boolean isWhole = isAll
+                || !spec.commandLine().getParseResult().hasMatchedOption("--count")
+                        && (isCsv
+                                || period.since().isPresent()
+                                || period.until().isPresent());
+        History history = read(address, isWhole ? Integer.MAX_VALUE : count);
+        if (isAll) {
+            IgnoredOption.warn(spec, "--count", "--all lists all entries");
+        }
+        if (printer.isJson()) {
+            IgnoredOption.warn(spec, "--csv", "--json is given");
+        } else if (history.next().isPresent()
+                || !isWhole
+                        && history.lines().size() == count
+                        && history.omitted().isPresent()) {
+            printer.message("only the newest " + Count.of(count, "line") + "; --all lists the older ones, too");
+        }
         if (history.omitted().isPresent()) {
             printer.message("warning: this peer is too old to tell senders, recipients and references; update it, or"
                     + " ask another peer");

@@ -4,6 +4,7 @@ import java.util.List;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
@@ -23,7 +24,7 @@ final class WalletKeysCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Parameters(paramLabel = "FILE|ADDRESS", description = "Wallet file or address.")
+    @Parameters(paramLabel = AccountArgument.LABEL, description = "The account, " + AccountArgument.FORMS + ".")
     private String wallet;
 
     @Mixin

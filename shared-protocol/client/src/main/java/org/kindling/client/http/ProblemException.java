@@ -1,6 +1,7 @@
 package org.kindling.client.http;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import org.kindling.api.json.Answer;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.protocol.Fault;
@@ -34,6 +35,11 @@ public final class ProblemException extends IOException {
     /** The most exact code that the server names, such as {@code syncing}. */
     public String code() {
         return problem().code();
+    }
+
+    /** Whether the server lacks the route, as one of an earlier release may. The first releases named no code for it. */
+    public boolean isUnknownPath() {
+        return status == HttpURLConnection.HTTP_NOT_FOUND && problem().detail().startsWith("see /openapi.yaml");
     }
 
     public boolean is(Fault fault) {

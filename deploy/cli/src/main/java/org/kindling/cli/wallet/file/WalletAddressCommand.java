@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExample:%n",
         footer = "  kindling wallet address alice.wallet")
 public final class WalletAddressCommand implements Runnable {
-    @Parameters(paramLabel = "FILE")
+    @Parameters(paramLabel = "FILE|DIR", description = "Wallet file, or the data directory of a peer.")
     private Path file;
 
     @Option(

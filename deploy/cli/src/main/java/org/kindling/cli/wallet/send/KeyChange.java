@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
@@ -52,11 +53,15 @@ final class KeyChange {
         AccountKeys of(AccountKeys present, AccountAnswer account, NetworkAnswer network);
     }
 
+    <T> T query(PeerOption.Query<T> query) {
+        return submission.query(query);
+    }
+
     void run(Choice choice) {
         KeyPair key = passphrase.readAny(wallet);
         NetworkAnswer network = submission.query(PeerClient::network);
         Sending.requireSecondRules(network, "a change of keys");
-        Wallet signer = account.wallet(key, network);
+        Wallet signer = submission.query(client -> account.wallet(key, client, network));
         AccountAnswer answer = submission.query(client -> client.account(signer.address()));
         AccountKeys present = answer.keys()
                 .map(keys -> keys.present().keys())

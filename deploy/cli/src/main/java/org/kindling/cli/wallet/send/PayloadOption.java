@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.TransactionArgument;
@@ -26,8 +27,9 @@ import picocli.CommandLine.Option;
 final class PayloadOption {
     @Option(
             names = "--to",
-            paramLabel = "ADDRESS|NAME=AMOUNT",
-            description = "Recipient and amount in the unit of the network; may be repeated.")
+            paramLabel = AccountArgument.LABEL + "=AMOUNT",
+            description = "Recipient, " + AccountArgument.FORMS
+                    + ", and amount in the unit of the network; may be repeated. Names and keys need a peer.")
     private @Nullable List<String> payments;
 
     @Option(
@@ -106,7 +108,7 @@ final class PayloadOption {
                     "'" + text + "' is not ADDRESS=UNITS or NAME=AMOUNT, such as " + words.prefix() + "1…=25");
         }
         Amount amount = words.amount(text.substring(equals + 1));
-        return new Payment(words.recipient(text.substring(0, equals)), amount);
+        return new Payment(words.accounts().recipient(text.substring(0, equals)), amount);
     }
 
     private static byte[] read(Path file) {

@@ -9,7 +9,6 @@ import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Printer;
@@ -27,9 +26,6 @@ import picocli.CommandLine.Mixin;
 final class Submission {
     @Mixin
     private PeerOption peer;
-
-    @Mixin
-    private TokenOption token;
 
     @Mixin
     private WaitTargetOption waiting;
@@ -97,7 +93,7 @@ final class Submission {
     Receipt submit(Source source) {
         SignedPayload payload = peer.query(source::payload);
         try {
-            return Sending.send(payload, peer, token);
+            return Sending.send(payload, peer);
         } catch (CommandFailed e) {
             throw withBalance(e, payload.transaction().sender());
         }

@@ -92,7 +92,7 @@ public final class WalletCancelCommand implements Runnable {
         KeyPair key = passphrase.readAny(wallet);
         submission.prepare(printer);
         NetworkAnswer network = submission.query(PeerClient::network);
-        Wallet signer = account.wallet(key, network);
+        Wallet signer = submission.query(client -> account.wallet(key, client, network));
         if (network.hasSecondRules()
                 && submission
                         .query(client -> price.next(client, network, signer))

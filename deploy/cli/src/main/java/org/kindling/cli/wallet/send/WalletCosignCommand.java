@@ -8,6 +8,7 @@ import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet cosign bob.wallet kindling-transaction:… --data me --wait final",
             "  kindling wallet cosign bob.wallet rent.tx --network club --save rent-2.tx      without a peer"
         })
-public final class WalletCosignCommand implements Runnable {
+public final class WalletCosignCommand implements Runnable, IgnoredOption.Source {
     @Mixin
     private Printer printer;
 
@@ -77,6 +78,15 @@ public final class WalletCosignCommand implements Runnable {
     @Mixin
     private Submission submission;
 
+    private boolean isSubmitted;
+
+    @Override
+    public Optional<IgnoredOption> ignored() {
+        return isSubmitted
+                ? Optional.of(new IgnoredOption("--save", "no other key must sign: the transaction was submitted"))
+                : Optional.empty();
+    }
+
     @Override
     public void run() {
         PartlySigned received = SignatureRequest.read(request);
@@ -103,6 +113,7 @@ public final class WalletCosignCommand implements Runnable {
             return;
         }
         submission.prepare(printer);
+        isSubmitted = true;
         Receipt receipt = submission.submit(client -> new SignedPayload(signed.complete(), Optional.empty()));
         submission.finish(new Submission.Result(receipt), printer, payment -> "");
     }

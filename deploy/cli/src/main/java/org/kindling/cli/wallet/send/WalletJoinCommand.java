@@ -5,7 +5,6 @@ import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
@@ -33,7 +32,10 @@ public final class WalletJoinCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Wallet that joins.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE|DIR",
+            description = "Wallet that joins, or the data directory of a peer.")
     private Path wallet;
 
     @Parameters(index = "1", paramLabel = "CAPSULE|FILE", description = "The invitation, or a file that contains it.")
@@ -49,9 +51,6 @@ public final class WalletJoinCommand implements Runnable {
     private PeerOption peer;
 
     @Mixin
-    private TokenOption token;
-
-    @Mixin
     private WaitTargetOption waiting;
 
     @Option(
@@ -65,12 +64,12 @@ public final class WalletJoinCommand implements Runnable {
     @Override
     public void run() {
         waiting.requireReachable(peer);
-        KeyPair key = passphrase.read(wallet);
+        KeyPair key = passphrase.readAny(wallet);
         Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
         if (credential.grant().content().role().includes(MemberRole.VALIDATOR)) {
-            Appointment.check(key.publicKey(), peer, token, printer, isForced);
+            Appointment.check(key.publicKey(), peer, printer, isForced);
         }
-        Hash id = price.send(key, new Payload.Join(credential), peer, token).id();
+        Hash id = price.send(key, new Payload.Join(credential), peer).id();
         printer.message("logged by the peer; the wallet may write once this is in a block");
         try {
             waiting.untilReported(id, peer, printer);

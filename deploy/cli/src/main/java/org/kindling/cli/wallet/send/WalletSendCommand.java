@@ -2,6 +2,7 @@ package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -121,7 +123,7 @@ public final class WalletSendCommand implements Runnable {
         if (!network.hasSecondRules()) {
             return Optional.empty();
         }
-        TransactionSigner next = price.next(client, network, account.wallet(key, network));
+        TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
         Payload payload = SignedPayload.containing(payload(client, network), reference.text());
         return Optional.of(nonce == null ? next : next.withNonce(nonce))
                 .filter(TransactionSigner::needsOthers)
@@ -152,9 +154,9 @@ public final class WalletSendCommand implements Runnable {
             requireWithoutReference(
                     client,
                     content.earlierPayment().get(),
-                    account.wallet(key, network).address().text(network.addressPrefix()));
+                    account.wallet(key, client, network).address().text(network.addressPrefix()));
         }
-        TransactionSigner next = price.next(client, network, account.wallet(key, network));
+        TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
         // A script that numbers its transactions counts on a reference to take a nonce.
         TransactionSigner numbered =
                 nonce == null ? next : next.withNonce(nonce).withSeparateReferences();
@@ -189,11 +191,16 @@ public final class WalletSendCommand implements Runnable {
         if (resolved == null) {
             LedgerWords words = LedgerWords.of(client, network);
             resolved = content.payload(words, reference.text());
+            words.doubt().ifPresent(printer::message);
             if (resolved instanceof Payload.Transfer transfer) {
-                transfer.payments().stream()
+                List<String> warnings = transfer.payments().stream()
                         .flatMap(payment -> words.warning(payment.to()).stream())
                         .distinct()
-                        .forEach(printer::message);
+                        .toList();
+                warnings.forEach(printer::message);
+                if (!warnings.isEmpty() && !Terminal.agrees("Pay nevertheless?")) {
+                    throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+                }
             }
         }
         return resolved;

@@ -8,7 +8,6 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.transaction.SignersOption;
 import org.kindling.protocol.ledger.AccountKeys;
-import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,9 +42,8 @@ public final class WalletSetKeysCommand implements Runnable {
 
     @Override
     public void run() {
-        Optional<Signers> named = signers.signers();
         Optional<Long> delay = Optional.ofNullable(recovery).map(WalletSetKeysCommand::delayMillis);
-        if (named.isEmpty() && delay.isEmpty()) {
+        if (!signers.areNamed() && delay.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "say what changes, with --signer or --recovery");
         }
         change.run((present, account, network) -> {
@@ -53,7 +51,8 @@ public final class WalletSetKeysCommand implements Runnable {
                 throw new CommandFailed(
                         ExitCode.REFUSED, "this network is open, so it has no administrators; leave out --recovery");
             }
-            return new AccountKeys(named.orElse(present.signers()), delay.orElse(present.recoveryMillis()));
+            return new AccountKeys(
+                    change.query(signers::signers).orElse(present.signers()), delay.orElse(present.recoveryMillis()));
         });
     }
 

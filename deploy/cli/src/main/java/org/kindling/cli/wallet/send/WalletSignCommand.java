@@ -48,7 +48,7 @@ public final class WalletSignCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Parameters(paramLabel = "FILE", description = "Wallet that pays.")
+    @Parameters(paramLabel = "FILE|DIR", description = "Wallet that pays, or the data directory of a peer.")
     private Path wallet;
 
     @ArgGroup(multiplicity = "1")
@@ -121,7 +121,7 @@ public final class WalletSignCommand implements Runnable {
     public void run() {
         content.readFile(reference.text());
         NetworkSpec rules = NetworkFiles.read(network);
-        KeyPair key = passphrase.read(wallet);
+        KeyPair key = passphrase.readAny(wallet);
         Payload payload = content.payload(LedgerWords.offline(rules.addressPrefix(), rules.unit()), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
         boolean isByTime = height == null && rules.firstRules().isSecondOrLater();

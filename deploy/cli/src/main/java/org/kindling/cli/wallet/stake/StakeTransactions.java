@@ -2,14 +2,15 @@ package org.kindling.cli.wallet.stake;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.cli.key.PassphraseOption;
-import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.TokenOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -17,6 +18,7 @@ import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.client.PeerClient;
+import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -29,13 +31,16 @@ import picocli.CommandLine.Parameters;
 
 /** Options and steps shared by the commands that stake, unstake and withdraw units. */
 final class StakeTransactions {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Wallet that owns the units.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE|DIR",
+            description = "Wallet that owns the units, or the data directory of a peer.")
     private Path wallet;
 
     @Option(
             names = "--on",
             paramLabel = "FILE|KEY",
-            description = "Validator, by its wallet file or its key (64 hex digits) (default: the wallet's own key).")
+            description = "Validator, by its key or wallet file (default: the wallet's own key).")
     private @Nullable String validator;
 
     @Mixin
@@ -48,9 +53,6 @@ final class StakeTransactions {
     private PeerOption peer;
 
     @Mixin
-    private TokenOption token;
-
-    @Mixin
     private WaitTargetOption waiting;
 
     private @Nullable KeyPair key;
@@ -61,13 +63,22 @@ final class StakeTransactions {
 
     private KeyPair key() {
         if (key == null) {
-            key = passphrase.read(wallet);
+            key = passphrase.readAny(wallet);
         }
         return key;
     }
 
     PublicKey validator() {
-        return validator == null ? key().publicKey() : LedgerArguments.validator(validator);
+        if (validator == null && NodeKey.isMeant(wallet)) {
+            throw new CommandFailed(ExitCode.USAGE, "the key of a peer cannot vote; name a validator with --on");
+        }
+        if (validator != null && NodeKey.isMeant(Path.of(validator))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "the key of a peer cannot vote; name the wallet of its --validator");
+        }
+        return validator == null
+                ? key().publicKey()
+                : LedgerWords.of(peer).accounts().key(validator);
     }
 
     /** The option {@code --on} as it was given, for commands suggested in messages. */
@@ -75,8 +86,18 @@ final class StakeTransactions {
         return validator == null ? "" : " --on " + validator;
     }
 
-    /** The wallet's stake on the validator, as the API reports it; fails in a network that has no staking. */
+    /** The wallet's stake on the validator; after a snapshot it may lack units that are leaving. */
     StakeAnswer holding() {
+        return peer.answer(stake().with("partial", "true")).value();
+    }
+
+    /** The units that were unstaked, and not withdrawn yet. */
+    List<StakeAnswer.Leaving> leaving() {
+        return peer.answer(stake()).value().leaving();
+    }
+
+    /** Fails in a network that has no staking. */
+    private Target<Void, StakeAnswer> stake() {
         NetworkAnswer network = peer.query(PeerClient::network);
         if (Memberships.hasMembers(network)) {
             throw new CommandFailed(
@@ -84,7 +105,7 @@ final class StakeTransactions {
                     "this network has no staking; its administrators appoint and remove validators: kindling member promote, kindling member revoke");
         }
         String address = Address.of(key().publicKey()).text(network.addressPrefix());
-        return peer.answer(PeerRoutes.STAKE.at(address, validator().hex())).value();
+        return PeerRoutes.STAKE.at(address, validator().hex());
     }
 
     /**
@@ -96,7 +117,7 @@ final class StakeTransactions {
         waiting.requireReachable(peer);
         KeyPair signer = key();
         return WalletFile.exclusively(
-                wallet, () -> price.send(signer, payload, peer, token).id());
+                NodeKey.file(wallet), () -> price.send(signer, payload, peer).id());
     }
 
     /** Waits as {@code --wait} demands, and prints the state reached. */

@@ -41,7 +41,7 @@ public final class WalletWithdrawCommand implements Runnable {
     public void run() {
         List<StakeAnswer.Leaving> free = new ArrayList<>();
         List<StakeAnswer.Leaving> locked = new ArrayList<>();
-        for (StakeAnswer.Leaving part : order.holding().leaving()) {
+        for (StakeAnswer.Leaving part : order.leaving()) {
             (part.secondsLeft() == 0 ? free : locked).add(part);
         }
         if (free.isEmpty()) {

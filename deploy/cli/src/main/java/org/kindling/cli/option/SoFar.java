@@ -1,0 +1,30 @@
+package org.kindling.cli.option;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import org.kindling.api.ApiRoute;
+import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
+
+/**
+ * An answer that may lack what stands in blocks below a snapshot.
+ *
+ * @param missing the peer's refusal of the complete answer; empty if this one is complete
+ */
+record SoFar<A>(A value, Optional<ProblemException> missing) {
+    static <A> SoFar<A> read(PeerClient peer, ApiRoute.Target<Void, A> target) throws IOException {
+        try {
+            return new SoFar<>(peer.call(target), Optional.empty());
+        } catch (ProblemException refused) {
+            if (!refused.code().equals("history-missing")) {
+                throw refused;
+            }
+            return new SoFar<>(peer.call(target.with("partial", "true")), Optional.of(refused));
+        }
+    }
+
+    <B> SoFar<B> map(Function<A, B> change) {
+        return new SoFar<>(change.apply(value), missing);
+    }
+}

@@ -1,8 +1,10 @@
 package org.kindling.peer.core.voting;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.step.Event;
@@ -39,7 +41,8 @@ public final class TimeWitness {
     /** A link whose clock differs by more is a reason to look at this one. */
     private static final long DOUBT_MILLIS = 10_000;
 
-    private static final Pattern AT_ADDRESS = Pattern.compile("//(\\[|[0-9.]+([:/]|$))");
+    /** Group 1 is the host of a URL, without the brackets of an IPv6 address. */
+    private static final Pattern HOST = Pattern.compile("//\\[?((?<=\\[)[^\\]]+|[^/:?]+)");
 
     private final Chain chain;
     private final Rest rest;
@@ -121,12 +124,13 @@ public final class TimeWitness {
      */
     public void answered(Event.TrackerAnswered answer, long nowMillis) {
         isRefusedByTracker = false;
-        String own = answer.reply().seenHost();
-        if (IpAddress.parse(own).filter(IpAddress::isLoopback).isEmpty()
-                && !answer.tracker().contains("//" + own + ":")) {
+        Optional<IpAddress> own = IpAddress.parse(answer.reply().seenHost());
+        Matcher host = HOST.matcher(answer.tracker());
+        Optional<IpAddress> tracker = host.find() ? IpAddress.parse(host.group(1)) : Optional.empty();
+        if (own.filter(IpAddress::isLoopback).isEmpty() && (tracker.isEmpty() || !tracker.equals(own))) {
             long stated = answer.reply().head().content().timeMillis();
             boolean mayBeEcho = agrees(stated - nowMillis)
-                    && !AT_ADDRESS.matcher(answer.tracker()).find();
+                    && (tracker.isEmpty() || tracker.get().isLoopback());
             confirm(new Instruction.ConfirmTime(mayBeEcho ? OptionalLong.empty() : OptionalLong.of(stated)), nowMillis);
         }
     }

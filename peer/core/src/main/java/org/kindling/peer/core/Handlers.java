@@ -1,5 +1,6 @@
 package org.kindling.peer.core;
 
+import java.util.function.Function;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -34,6 +35,7 @@ import org.kindling.peer.core.membership.RefusalNotices;
 import org.kindling.peer.core.membership.Voters;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.snapshot.Backfill;
 import org.kindling.peer.core.snapshot.SnapshotJoin;
@@ -50,6 +52,7 @@ import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.peer.core.voting.SigningHistory;
 import org.kindling.peer.core.voting.VoteHandler;
 import org.kindling.peer.core.voting.VotingClock;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** The handlers of one peer, each connected to the components that it uses. A handler knows only those above it. */
@@ -107,7 +110,7 @@ final class Handlers {
         ownTransactions = new OwnTransactionTracker(
                 peer.own, peer.settlement, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
-        ownVotes = ownVotes(peer, recovered, nowMillis);
+        ownVotes = ownVotes(peer, this::keyAt, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         walletUrls = new WalletUrls(out);
@@ -196,11 +199,16 @@ final class Handlers {
         return new MemberHandler(peer.setup, ledger, notices, join, appointment, peer.out);
     }
 
-    private static OwnVotes ownVotes(PeerComponents peer, RecoveredState recovered, long nowMillis) {
+    private PublicKey keyAt(Session link) {
+        return carriers.keyAt(link);
+    }
+
+    private static OwnVotes ownVotes(
+            PeerComponents peer, Function<Session, PublicKey> keyAt, RecoveredState recovered, long nowMillis) {
         SigningHistory history = new SigningHistory(
                 peer.setup, recovered, peer.chain, peer.finality, peer.sync, peer.sessions, peer.discovery, nowMillis);
         VotingClock votingClock =
-                new VotingClock(peer.setup, peer.chain, peer.clock, peer.witness, peer.out, nowMillis);
+                new VotingClock(peer.setup, peer.chain, peer.clock, peer.witness, keyAt, peer.out, nowMillis);
         return new OwnVotes(
                 peer.setup,
                 recovered.lastSigned(),

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
@@ -144,6 +145,11 @@ public final class CarrierHandler {
     /** What the remote end has said about itself; empty if it is of a version that says nothing. */
     Optional<Message.Carries> of(LinkId link) {
         return Optional.ofNullable(linked.get(link));
+    }
+
+    /** The key with which the remote end would vote; its node key unless it has named another. */
+    public PublicKey keyAt(Session link) {
+        return of(link.link()).map(message -> message.carrier().validator()).orElse(link.key());
     }
 
     /** The first of the known statements with two keys that matches: the own one, those of links, the others. */

@@ -61,11 +61,16 @@ public final class ClockWatch {
                 .anyMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax);
     }
 
-    /** Whether there are links, and the clock of each differs from the local one by more than this. */
-    public boolean differsFromAllLinks(long millis) {
-        return !sessions.settled().isEmpty()
-                && sessions.settled().stream()
-                        .allMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) > millis);
+    /**
+     * Whether the local clock differs by more than this from those of all deciding links, or, if there are none, from
+     * that of any link.
+     */
+    public boolean differsFrom(Predicate<Session> decides, long millis) {
+        Predicate<Session> differs = session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) > millis;
+        List<Session> deciding = sessions.settled().stream().filter(decides).toList();
+        return deciding.isEmpty()
+                ? sessions.settled().stream().anyMatch(differs)
+                : deciding.stream().allMatch(differs);
     }
 
     /** Estimated offset of other clocks to the local one; with too few clocks to judge, the smallest offset. */

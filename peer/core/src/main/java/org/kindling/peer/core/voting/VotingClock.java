@@ -1,10 +1,12 @@
 package org.kindling.peer.core.voting;
 
+import java.util.function.Function;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.ClockWatch;
+import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.crypto.PublicKey;
 
 /**
@@ -21,6 +23,7 @@ public final class VotingClock {
     private final Chain chain;
     private final ClockWatch clock;
     private final TimeWitness witness;
+    private final Function<Session, PublicKey> keyAt;
     private final Outbox out;
     private final PublicKey validator;
     private final long isolatedWaitMillis;
@@ -28,8 +31,16 @@ public final class VotingClock {
     private boolean hasSeenReference;
     private boolean isContradicted;
 
+    /** @param keyAt the key with which the remote end of a link would vote */
     public VotingClock(
-            PeerSetup setup, Chain chain, ClockWatch clock, TimeWitness witness, Outbox out, long nowMillis) {
+            PeerSetup setup,
+            Chain chain,
+            ClockWatch clock,
+            TimeWitness witness,
+            Function<Session, PublicKey> keyAt,
+            Outbox out,
+            long nowMillis) {
+        this.keyAt = keyAt;
         this.chain = chain;
         this.clock = clock;
         this.witness = witness;
@@ -77,10 +88,13 @@ public final class VotingClock {
         return isContradicted && !isSupermajorityAlone();
     }
 
-    /** Whether the key does not vote yet, and once appointed would dispute the clocks of all links. */
+    /** Whether the key does not vote yet, and once appointed would dispute the clocks of the other validators. */
     boolean isUnfitToBegin() {
-        return clock.differsFromAllLinks(isolatedWaitMillis)
-                && !chain.votesInBlocks().voters().contains(validator);
+        return !isVoter(validator) && clock.differsFrom(link -> isVoter(keyAt.apply(link)), isolatedWaitMillis);
+    }
+
+    private boolean isVoter(PublicKey key) {
+        return chain.votesInBlocks().voters().contains(key);
     }
 
     private boolean isSupermajorityAlone() {

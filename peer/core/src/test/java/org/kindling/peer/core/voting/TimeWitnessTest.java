@@ -165,7 +165,11 @@ final class TimeWitnessTest {
     @ParameterizedTest
     @CsvSource({
         "http://10.0.0.2:7070, 365, true",
+        "http://[2001:db8::2], 365, true",
         "http://10.0.0.1:7070, 30, false",
+        "http://10.0.0.1, 365, false",
+        "https://10.0.0.1/tracker, 365, false",
+        "http://127.0.0.1:7070, 365, false",
         "http://club.example:7070, 30, true",
         "http://club.example:7070, 365, false"
     })
@@ -196,6 +200,20 @@ final class TimeWitnessTest {
         later.step(new Event.TrackerAnswered(tracker, new AnnounceReply(content, head.sign(key))));
 
         assertThat(!signedWithin(10, running(later)).isEmpty()).isEqualTo(isWitness);
+    }
+
+    @Test
+    void aLinkWithTheSameWrongClockMakesNoCandidateReady() {
+        PeerFixture candidate = running(before.restartedWith(
+                1_000, RecoveredState.Signatures.ON_DISK, to -> to.validator = BlockFixture.key("candidate")));
+        candidate.theirsAheadMillis = -7_200_000;
+        candidate.linked(1);
+        candidate.theirsAheadMillis = 0;
+
+        candidate.linked(2);
+
+        PublicKey node = BlockFixture.key("node").publicKey();
+        assertThat(candidate.peer.view().presence(node).contact()).isEqualTo(Presence.Contact.SYNCING);
     }
 
     @Test

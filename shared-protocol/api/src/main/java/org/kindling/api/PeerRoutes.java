@@ -114,6 +114,11 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, byte[]> CAPSULE_FILE =
             get("/v1/capsule/file", byte[].class).answering("application/octet-stream");
 
+    /** The network spec, which contains the secret of a private network. */
+    public static final ApiRoute<Void, byte[]> SPEC = get("/v1/network/spec", byte[].class)
+            .answering("application/octet-stream")
+            .withToken();
+
     public static final ApiRoute<Void, BansAnswer> BANS = get("/v1/bans", BansAnswer.class);
 
     public static final ApiRoute<BanRequest, BansAnswer> BAN =

@@ -30,6 +30,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleSet;
@@ -144,7 +145,14 @@ final class AdminOption {
     }
 
     static NetworkSpec spec(PeerOption peer) {
-        Path directory = peer.requireDirectory("an invitation contains rules from the data directory of the peer");
+        if (peer.directory().isEmpty()) {
+            try {
+                return LedgerReader.networkSpec(peer.read(PeerRoutes.SPEC));
+            } catch (MalformedException e) {
+                throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid spec: " + e.getMessage(), e);
+            }
+        }
+        Path directory = peer.directory().get();
         return SpecFile.read(directory)
                 .orElseThrow(
                         () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));

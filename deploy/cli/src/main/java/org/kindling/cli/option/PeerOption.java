@@ -96,7 +96,7 @@ public final class PeerOption {
         return PeerClient.of(needsToken -> {
             if (needsToken && token.token().isEmpty()) {
                 throw new CommandFailed(
-                        ExitCode.USAGE, "the peer at " + url + " accepts changes only with its token; " + TOKEN_REMEDY);
+                        ExitCode.USAGE, "the peer at " + url + " accepts this only with its token; " + TOKEN_REMEDY);
             }
             return new RouteClient.Location(url, token.token().orElse(""));
         });

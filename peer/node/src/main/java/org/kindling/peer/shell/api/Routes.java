@@ -44,6 +44,7 @@ import org.kindling.peer.shell.api.route.WriteHandlers;
 import org.kindling.protocol.identity.CapsuleFile;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.ledger.LedgerCodec;
 
 /** The routes of the API and their handlers. */
 final class Routes {
@@ -179,6 +180,7 @@ final class Routes {
 
     private void capsules(CapsuleMint mint) {
         serve(PeerRoutes.CAPSULE, context -> peer.ask(view -> LinkAnswers.capsule(mint.capsule(view), view)));
+        serve(PeerRoutes.SPEC, context -> Future.succeededFuture(LedgerCodec.encode(peer.spec())));
         serve(PeerRoutes.CAPSULE_FILE, context -> file(mint).map(file -> IdentityCodec.encode(file)));
     }
 

@@ -257,6 +257,8 @@ paths:
         "404": {$ref: "#/components/responses/Problem"}
   /v1/capsule:
     get: {operationId: capsule, summary: "A string with which a new peer joins the network, through the bootstrap peers or trackers in it", responses: {"200": {description: "Capsule", content: {application/json: {schema: {$ref: "#/components/schemas/Capsule"}}}}}}
+  /v1/network/spec:
+    get: {operationId: networkSpec, summary: "The network spec, with the secret of a private network", security: [{token: []}], responses: {"200": {description: "The file network.spec", content: {application/octet-stream: {schema: {type: string, format: binary}}}}, "401": {$ref: "#/components/responses/Problem"}}}
   /v1/capsule/file:
     get: {operationId: capsuleFile, summary: "The capsule with the network spec and signed peer records", responses: {"200": {description: "Capsule file", content: {application/octet-stream: {schema: {type: string, format: binary}}}}, "409": {$ref: "#/components/responses/Problem"}}}
   /v1/instructions/{name}:

@@ -233,3 +233,23 @@ test('names with joiners survive, and formulas stay text', () => {
   assert.throws(() => kindling.storedName('An\u202ena'), {code: 'bad-name'});
   assert.equal(kindling.csv([['=1+1', 'a"b']]), `"'=1+1","a""b"\r\n`);
 });
+
+test('the largest request to co-sign is read from a mail', async () => {
+  const signers = Array.from({length: 16}, (_, i) => key(i + 1)).sort((a, b) =>
+    hex(a.publicKey).localeCompare(hex(b.publicKey))
+  );
+  const {body} = decode('Transaction', vector('payment-partly-signed').bytes);
+  const largest = {
+    ...body,
+    transfer: undefined,
+    inscription: new Uint8Array(60 << 10).fill(251),
+    signers: {needed: 16, keys: signers.map(each => each.publicKey)}
+  };
+  const transaction = signers.slice(1).reduce((partly, each) => kindling.signed(partly, each), {body: largest});
+  const text = kindling.requestText(transaction);
+
+  const read = await kindling.parseRequest(`Hello,\n> ${text.replace(/.{70}/g, '$&\n> ')}\n\nBest wishes`);
+
+  assert.ok(text.length > 80_000);
+  assert.equal(kindling.requestText(read.transaction), text);
+});

@@ -124,6 +124,16 @@ final class CommandTreeTest {
     }
 
     @Test
+    void everyCommandThatReachesAPeerDoesSoInAllWays() {
+        assertThat(commands())
+                .filteredOn(command -> command.findOption("--api") != null)
+                .hasSizeGreaterThan(30)
+                .allSatisfy(command -> assertThat(command.optionsMap())
+                        .as(command.qualifiedName())
+                        .containsKeys("--data", "--token-file"));
+    }
+
+    @Test
     void completionContainsEveryCommandAndOption() {
         CommandOutput output = CommandOutput.by("completion");
 

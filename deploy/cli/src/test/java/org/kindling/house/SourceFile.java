@@ -1,10 +1,14 @@
 package org.kindling.house;
 
 import com.sun.source.tree.AnnotationTree;
+import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.LineMap;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
@@ -44,8 +48,12 @@ record SourceFile(String path, String text) {
     /** Lines of a type or method, from its first modifier to its closing brace. */
     record Span(String name, long lines) {}
 
-    /** Declarations in a Java file, as the compiler parses them. */
-    record Outline(List<Span> types, List<Span> methods, List<String> annotations) {}
+    /**
+     * Declarations in a Java file, as the compiler parses them.
+     *
+     * @param texts its strings; those joined by {@code +} are one, with {@code …} for each value between them
+     */
+    record Outline(List<Span> types, List<Span> methods, List<String> annotations, List<String> texts) {}
 
     /** All comments of a Java file, with the indentation of their first line. */
     List<String> comments() {
@@ -116,7 +124,8 @@ record SourceFile(String path, String text) {
 
     private static final class Outliner extends TreeScanner<Void, CompilationUnitTree> {
         private final SourcePositions positions;
-        private final Outline outline = new Outline(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        private final Outline outline =
+                new Outline(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
 
         Outliner(SourcePositions positions) {
             this.positions = positions;
@@ -140,6 +149,40 @@ record SourceFile(String path, String text) {
         public Void visitAnnotation(AnnotationTree annotation, CompilationUnitTree unit) {
             outline.annotations.add(annotation.getAnnotationType().toString());
             return super.visitAnnotation(annotation, unit);
+        }
+
+        @Override
+        public Void visitLiteral(LiteralTree literal, CompilationUnitTree unit) {
+            if (literal.getValue() instanceof String text) {
+                outline.texts.add(text);
+            }
+            return null;
+        }
+
+        @Override
+        public Void visitBinary(BinaryTree binary, CompilationUnitTree unit) {
+            if (binary.getKind() != Tree.Kind.PLUS) {
+                return super.visitBinary(binary, unit);
+            }
+            outline.texts.add(joined(binary, unit));
+            return null;
+        }
+
+        private String joined(Tree part, CompilationUnitTree unit) {
+            if (part instanceof BinaryTree sum && sum.getKind() == Tree.Kind.PLUS) {
+                return joined(sum.getLeftOperand(), unit) + joined(sum.getRightOperand(), unit);
+            }
+            if (part instanceof ParenthesizedTree inner) {
+                return joined(inner.getExpression(), unit);
+            }
+            if (part instanceof ConditionalExpressionTree choice) {
+                return joined(choice.getTrueExpression(), unit) + " …" + joined(choice.getFalseExpression(), unit);
+            }
+            if (part instanceof LiteralTree literal) {
+                return String.valueOf(literal.getValue());
+            }
+            scan(part, unit);
+            return "…";
         }
 
         private Span span(String name, Tree tree, CompilationUnitTree unit) {

@@ -157,11 +157,9 @@ final class WalletHistoryCommand implements Runnable {
         }
         if (printer.isJson()) {
             IgnoredOption.warn(spec, "--csv", "--json is given");
-        } else if (history.next().isPresent()
-                || !isWhole
-                        && history.lines().size() == count
-                        && history.omitted().isPresent()) {
-            printer.message("only the newest " + Count.of(count, "line") + "; --all lists the older ones, too");
+        } else if (mayBeCut(history, isWhole)) {
+            printer.message("only the newest " + Count.of(history.lines().size(), "line")
+                    + "; --all lists the older ones, too");
         }
         if (history.omitted().isPresent()) {
             printer.message("warning: this peer is too old to tell senders, recipients and references; update it, or"
@@ -181,6 +179,13 @@ final class WalletHistoryCommand implements Runnable {
                     columns,
                     lines.stream().map(line -> row(line, hasReferences, words)).toList());
         }
+    }
+
+    /** The first release does not tell whether there is more. */
+    private boolean mayBeCut(History history, boolean isWhole) {
+        return history.omitted().isPresent()
+                ? !isWhole && history.lines().size() == count
+                : history.next().isPresent();
     }
 
     private History read(String address, int wanted) {

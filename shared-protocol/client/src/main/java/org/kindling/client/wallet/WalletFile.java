@@ -175,7 +175,8 @@ public final class WalletFile {
         } catch (NoSuchFileException e) {
             throw new WalletException(
                     Reason.MISSING,
-                    "wallet '" + file + "' does not exist; create it with: kindling wallet new "
+                    "wallet '" + file
+                            + "' does not exist; if it was moved, name its new place. Another key, without units and rights, is made by: kindling wallet new "
                             + ShellQuoting.word(file.toString()),
                     e);
         } catch (IOException e) {

@@ -1,0 +1,317 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.support.ExitCode;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Walks the command tree in a private network. A new command that reaches a peer, or that names an account, fails here
+ * until it has a line below and takes all forms. In the lines, {@code ~} is the directory of the test.
+ */
+final class CommandsFitTogetherIT {
+    private static final String ADMIN = " --admin-key ~/club/founder.wallet";
+    private static final String SPARE = " ~/club/admin-2.wallet";
+
+    /** By command and argument; {@code %s} is the account. */
+    private static final Map<String, String> WITH_ACCOUNT = Map.ofEntries(
+            Map.entry("wallet balance ACCOUNT", "%s --json"),
+            Map.entry("wallet history ACCOUNT", "%s --json"),
+            Map.entry("wallet keys ACCOUNT", "%s"),
+            Map.entry("watch ACCOUNT", "%s --after 0 --count 1"),
+            Map.entry("wallet send --to", "~/club/founder.wallet --to %s=1 --wait logged --json"),
+            Map.entry("wallet send --account", "~/nobody.wallet --account %s --to Ben=1"),
+            Map.entry("wallet cancel --account", "~/nobody.wallet --account %s --nonce 9"),
+            Map.entry("wallet object --account", "~/nobody.wallet --account %s"),
+            Map.entry("wallet set-keys --account", "~/nobody.wallet --account %s --recovery 7d"),
+            Map.entry("wallet set-keys --signer", SPARE + " --signer" + SPARE + " --signer %s --needed 1 --wait final"),
+            Map.entry("member recover ACCOUNT|TEXT", "%s --signer ~/nobody.wallet --dry-run" + ADMIN),
+            Map.entry("member recover --signer", SPARE + " --signer %s --dry-run" + ADMIN),
+            Map.entry("member promote MEMBER", "%s --role admin --dry-run --json" + ADMIN),
+            Map.entry("member revoke MEMBER", "%s --dry-run --json" + ADMIN),
+            Map.entry("member rename MEMBER", "%s %s --json" + ADMIN),
+            Map.entry("network recover --exclude", "--exclude %s"));
+
+    /** Arguments that cannot take all forms. */
+    private static final Set<String> WITH_FEWER_FORMS = Set.of(
+            // No peer is asked.
+            "wallet sign --to",
+            // Read before the ledger is open, and stored for later starts.
+            "peer --reward-to",
+            "host --reward-to",
+            // Only open networks have stakes. They have no names, and only wallets vote there.
+            "wallet stake --on",
+            "wallet unstake --on",
+            "wallet withdraw --on");
+
+    /** Their refusal names no account. */
+    private static final Set<String> REFUSED_ALIKE = Set.of("network recover --exclude");
+
+    private static final Pattern ABOUT_ACCOUNT = Pattern.compile("\\b(ACCOUNT|MEMBER|KEY|ADDRESS(?!\\|CIDR))\\b");
+
+    /** Lines that can be repeated; some are refused by the peer's answers. */
+    private static final Map<String, String> WITH_PEER = Map.ofEntries(
+            Map.entry("block", "head"),
+            Map.entry("capsule", ""),
+            Map.entry("confirm date", "2001-01-01"),
+            Map.entry("confirm first-start", ""),
+            Map.entry("doctor", ""),
+            Map.entry("invite approve", "~/invitation.txt" + ADMIN),
+            Map.entry("invite create", ADMIN),
+            Map.entry("invite list", ""),
+            Map.entry("member approve", "DECISION --dry-run" + ADMIN),
+            Map.entry("member list", ""),
+            Map.entry("member promote", "Ben --role admin --dry-run" + ADMIN),
+            Map.entry("member recover", SPARE + " --signer Ben --dry-run" + ADMIN),
+            Map.entry("member rename", "Ben Ben" + ADMIN),
+            Map.entry("member renew-secret", "--admin-key ~/nobody.wallet"),
+            Map.entry("member revoke", "Ben --dry-run" + ADMIN),
+            Map.entry("move", "127.0.0.1:1 --admin-key ~/nobody.wallet"),
+            Map.entry("network recover", ""),
+            Map.entry("network upgrade", "--idle 2h --dry-run" + ADMIN),
+            Map.entry("peers", ""),
+            Map.entry("peers add", "127.0.0.1:1"),
+            Map.entry("peers ban", "192.0.2.9"),
+            Map.entry("peers bans", ""),
+            Map.entry("peers list", ""),
+            Map.entry("peers publish", "--renew --wallet ~/me"),
+            Map.entry("peers remove", "127.0.0.1:2"),
+            Map.entry("peers unban", "192.0.2.8"),
+            Map.entry("prove", "~/invitation.txt --proof ~/never.proof"),
+            Map.entry("status", ""),
+            Map.entry("tx", "~/invitation.txt"),
+            Map.entry("wallet balance", "Ben"),
+            Map.entry("wallet cancel", "~/ben.wallet " + "0".repeat(64)),
+            Map.entry("wallet cosign", "~/ben.wallet ~/request.txt --dry-run"),
+            Map.entry("wallet history", "Ben"),
+            Map.entry("wallet join", "~/ben.wallet ~/invitation.txt"),
+            Map.entry("wallet keys", "Ben"),
+            Map.entry("wallet link", ""),
+            Map.entry("wallet object", "~/ben.wallet"),
+            Map.entry("wallet send", "~/club/founder.wallet --to Ben=1 --wait final"),
+            Map.entry("wallet set-keys", SPARE + " --recovery 7d --wait final"),
+            Map.entry("wallet stake", "~/ben.wallet 1"),
+            Map.entry("wallet submit", "~/signed.txt"),
+            Map.entry("wallet unstake", "~/ben.wallet 1"),
+            Map.entry("wallet withdraw", "~/ben.wallet"),
+            Map.entry("watch", "--after 0 --count 1"));
+
+    @TempDir
+    private static Path directory;
+
+    private static ClubFixture club;
+    private static ForwardingProxy proxy;
+    private static String decision;
+
+    @BeforeAll
+    static void found() throws Exception {
+        club = new ClubFixture(directory, "private");
+        proxy = new ForwardingProxy(club.startValidator().apiUrl());
+        club.join("Cleo", "member");
+        for (String name : List.of("ben", "nobody", "shared")) {
+            ClubFixture.succeed(words("wallet new ~/" + name + ".wallet"));
+        }
+        succeed("invite create --name Ben --save ~/invitation.txt" + ADMIN);
+        succeed("wallet join ~/ben.wallet ~/invitation.txt --wait final");
+        succeed("wallet set-keys" + SPARE + " --recovery 7d --wait final");
+        decision = json(succeed("member promote ~/shared.wallet --role member --wait final --json" + ADMIN))
+                .path("decision")
+                .asText();
+        succeed("wallet set-keys ~/shared.wallet --signer ~/shared.wallet --signer Ben --needed 2 --wait final");
+        succeed("wallet send ~/shared.wallet --to Cleo=1 --save ~/request.txt");
+        ClubFixture.succeed(words("wallet sign ~/me --to ~/Cleo=1 --nonce 0 --network ~/club --save ~/signed.txt"));
+    }
+
+    @AfterAll
+    static void close() {
+        proxy.close();
+        club.close();
+    }
+
+    @Test
+    void everyArgumentForAnAccountHasALine() {
+        assertThat(commands()
+                        .flatMap(command -> command.args().stream()
+                                .filter(argument -> ABOUT_ACCOUNT
+                                        .matcher(argument.paramLabel())
+                                        .find())
+                                .map(argument -> name(command) + " " + name(argument))))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(WITH_ACCOUNT.keySet().stream(), WITH_FEWER_FORMS.stream())
+                                .toList());
+        assertThat(ABOUT_ACCOUNT.matcher(AccountArgument.LABEL).matches()).isTrue();
+    }
+
+    @Test
+    void everyArgumentForAnAccountTakesEachWayToNameOne() throws Exception {
+        JsonNode ben = json(ClubFixture.succeed(words("wallet address ~/ben.wallet --json")));
+        JsonNode cleo = json(ClubFixture.succeed(words("wallet address ~/Cleo --json")));
+        String key = ben.path("key").asText();
+        Map<String, JsonNode> ways = Map.of(
+                "ben",
+                ben,
+                ben.path("address").asText(),
+                ben,
+                key,
+                ben,
+                key.substring(0, 8),
+                ben,
+                "~/ben.wallet",
+                ben,
+                "~/Cleo",
+                cleo);
+
+        assertSoftly(softly -> WITH_ACCOUNT.forEach((argument, rest) -> {
+            String line = argument.substring(0, argument.lastIndexOf(' ') + 1) + rest;
+            CommandOutput usual = run(line.formatted(key, "Ben"));
+            ways.forEach((way, account) -> {
+                CommandOutput output = run(line.formatted(way, account.equals(ben) ? "Ben" : "Cleo"));
+                String said = output.out() + output.err();
+                softly.assertThat(output.exitCode())
+                        .as("%s as %s: %s", argument, way, said)
+                        .isEqualTo(usual.exitCode());
+                if (REFUSED_ALIKE.contains(argument)) {
+                    softly.assertThat(said).as("%s as %s", argument, way).doesNotContain(way);
+                } else {
+                    softly.assertThat(said)
+                            .as("%s as %s", argument, way)
+                            .containsAnyOf(
+                                    account.path("address").asText(),
+                                    account.path("key").asText());
+                }
+            });
+            softly.assertThat(run(line.formatted("Zacharias", "Zach")).err())
+                    .as(argument)
+                    .contains("'Zacharias'");
+        }));
+    }
+
+    @Test
+    void everyCommandReachesItsPeerFromAnotherMachineWithTheToken() {
+        assertThat(commands()
+                        .filter(command -> command.findOption("--api") != null)
+                        .map(CommandsFitTogetherIT::name))
+                .containsExactlyInAnyOrderElementsOf(WITH_PEER.keySet());
+
+        assertSoftly(softly -> WITH_PEER.forEach((command, rest) -> {
+            String line = command + " " + rest.replace("DECISION", decision);
+            CommandOutput here = run(line);
+            proxy.takeStatuses();
+            CommandOutput there =
+                    CommandOutput.by(words(line + " --api " + proxy.url() + " --token-file ~/me/api.token"));
+
+            softly.assertThat(proxy.takeStatuses())
+                    .as("%s: %s", command, there.err())
+                    .isNotEmpty()
+                    .doesNotContain(401);
+            // What the doctor finds changes with the peer's links.
+            if (!command.equals("doctor")) {
+                softly.assertThat(there.exitCode())
+                        .as("%s: %s%s", command, here.err(), there.err())
+                        .isEqualTo(here.exitCode());
+            }
+        }));
+        CommandOutput without = CommandOutput.by("status", "--api", proxy.url());
+        assertThat(without.exitCode()).isEqualTo(ExitCode.REFUSED.code());
+        assertThat(without.err()).contains("--token-file FILE");
+    }
+
+    @Test
+    void aNoticeIsNoRemoval() throws Exception {
+        CommandOutput output = run("member revoke" + SPARE + " --wait final --json" + ADMIN);
+
+        assertThat(output.exitCode()).as(output.err()).isEqualTo(ExitCode.NOT_READY.code());
+        assertThat(output.failure().path("reason").asText()).isEqualTo("notice-needed");
+        assertThat(json(output).path("role").asText()).isEqualTo("admin");
+        assertThat(json(output).path("decision").asText()).startsWith("kindling-decision:");
+        assertThat(succeed("member list").out()).contains("admin, has notice");
+    }
+
+    @Test
+    void aStatementHasAllLinesAndAShorterListSaysSo() {
+        IntStream.rangeClosed(1, 24)
+                .forEach(number -> succeed("wallet send ~/club/founder.wallet --to ~/nobody.wallet=1 --reference Dues"
+                        + (number == 1 || number == 24 ? " --wait final" : "")));
+
+        for (String options : List.of("--csv", "--since 2020-01-01", "--csv --until 2099-12-31")) {
+            CommandOutput whole = succeed("wallet history ~/nobody.wallet " + options);
+            assertThat(whole.out().lines())
+                    .filteredOn(line -> line.contains("Dues"))
+                    .hasSize(24);
+            assertThat(whole.err()).isEmpty();
+        }
+        assertThat(succeed("wallet history ~/nobody.wallet").err()).contains("only the newest 2", "--all");
+        assertThat(succeed("wallet history ~/nobody.wallet --csv --count 3").err())
+                .contains("only the newest");
+    }
+
+    @Test
+    void anOptionWithoutEffectGetsAWarning() {
+        Map<String, String> lines = Map.of(
+                "--wait", "wallet send ~/shared.wallet --to Cleo=1 --wait final",
+                "--save", "wallet send ~/club/founder.wallet --to Cleo=1 --save ~/unused.txt",
+                "--timeout", "wallet send ~/club/founder.wallet --to Cleo=1 --timeout 5",
+                "--count", "wallet history Ben --all --count 3",
+                "--csv", "wallet history Ben --json --csv");
+
+        lines.forEach((option, line) -> assertThat(succeed(line).err()).contains(option + " has no effect"));
+        assertThat(Files.exists(directory.resolve("unused.txt"))).isFalse();
+        assertThat(succeed("wallet send ~/club/founder.wallet --to Cleo=1 --wait final --timeout 99")
+                        .err())
+                .doesNotContain("has no effect");
+    }
+
+    private static Stream<CommandSpec> commands() {
+        return tree(Main.commandLine().getCommandSpec());
+    }
+
+    private static Stream<CommandSpec> tree(CommandSpec command) {
+        return Stream.concat(
+                Stream.of(command),
+                command.subcommands().values().stream().distinct().flatMap(sub -> tree(sub.getCommandSpec())));
+    }
+
+    private static String name(CommandSpec command) {
+        return command.qualifiedName().replaceFirst("^kindling ", "");
+    }
+
+    private static String name(ArgSpec argument) {
+        return argument instanceof OptionSpec option ? option.names()[0] : argument.paramLabel();
+    }
+
+    private static JsonNode json(CommandOutput output) throws Exception {
+        return new ObjectMapper().readTree(output.out());
+    }
+
+    private static CommandOutput succeed(String line) {
+        return ClubFixture.succeed(words(line + " --data ~/me"));
+    }
+
+    private static CommandOutput run(String line) {
+        return CommandOutput.by(words(line + " --data ~/me"));
+    }
+
+    private static String[] words(String line) {
+        return Stream.of(line.strip().split(" +", -1))
+                .map(word -> word.replace("~", directory.toString()))
+                .toArray(String[]::new);
+    }
+}

@@ -1,0 +1,81 @@
+package org.kindling.cli;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** An HTTP proxy on loopback whose requests a peer takes for those of another machine. */
+final class ForwardingProxy implements AutoCloseable {
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final BlockingQueue<Integer> statuses = new LinkedBlockingQueue<>();
+    private final String target;
+
+    ForwardingProxy(String target) throws IOException {
+        this.target = target;
+        server.setExecutor(threads);
+        server.createContext("/", this::forward);
+        server.start();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Of the answers since the last call. */
+    List<Integer> takeStatuses() {
+        List<Integer> taken = new ArrayList<>();
+        statuses.drainTo(taken);
+        return taken;
+    }
+
+    private void forward(HttpExchange exchange) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(target + exchange.getRequestURI()))
+                .method(
+                        exchange.getRequestMethod(),
+                        HttpRequest.BodyPublishers.ofByteArray(
+                                exchange.getRequestBody().readAllBytes()))
+                .header("X-Forwarded-For", "192.0.2.7");
+        for (String name : List.of("Authorization", "Content-Type")) {
+            exchange.getRequestHeaders().getOrDefault(name, List.of()).forEach(value -> request.header(name, value));
+        }
+        try (exchange) {
+            HttpResponse<InputStream> response =
+                    client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            statuses.add(response.statusCode());
+            exchange.sendResponseHeaders(response.statusCode(), 0);
+            try (InputStream in = response.body()) {
+                OutputStream out = exchange.getResponseBody();
+                byte[] part = new byte[8_192];
+                for (int count = in.read(part); count >= 0; count = in.read(part)) {
+                    out.write(part, 0, count);
+                    out.flush();
+                }
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -28,8 +28,8 @@ public record Reachability(
         List<Unlinked> unlinked,
         List<String> withoutUpgrade) {
     /** Nothing is known. */
-    public static final Reachability UNKNOWN = new Reachability(
-            Kind.UNKNOWN, 0, false, List.of(), Ports.UNKNOWN, Optional.empty(), List.of(), List.of(), List.of());
+    public static final Reachability UNKNOWN =
+            new Reachability(Kind.UNKNOWN, 0, false, List.of(), Ports.UNKNOWN, Optional.empty(), List.of(), List.of());
 
     /** The best way in that is confirmed. */
     public enum Kind {
@@ -86,5 +86,18 @@ public record Reachability(
         introducers = List.copyOf(introducers);
         unlinked = List.copyOf(unlinked);
         withoutUpgrade = List.copyOf(withoutUpgrade);
+    }
+
+    /** With no tracker whose proxy drops WebSockets. */
+    public Reachability(
+            Kind kind,
+            int port,
+            boolean isPunching,
+            List<Endpoint> observed,
+            Ports ports,
+            Optional<PortMapping> mapping,
+            List<String> introducers,
+            List<Unlinked> unlinked) {
+        this(kind, port, isPunching, observed, ports, mapping, introducers, unlinked, List.of());
     }
 }

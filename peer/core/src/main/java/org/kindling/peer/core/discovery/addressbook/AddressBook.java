@@ -194,12 +194,18 @@ public final class AddressBook {
 
     // ------------------------------------------------------------------ manual contacts
 
-    /** Adds a manual address without a known node id; ignored if the limit is reached. */
+    /**
+     * Adds a manual address without a known node id; ignored if the limit is reached. A node whose latest dial has
+     * failed is not expected there: another machine may have its address.
+     */
     public void addManual(Endpoint endpoint, long nowMillis) {
         if (manual >= limits.manualMax() || ownEndpoints.contains(endpoint)) {
             return;
         }
-        Contact contact = findAt(endpoint).orElseGet(() -> unidentifiedAddresses.addManual(endpoint));
+        Contact contact = identified.values().stream()
+                .filter(known -> known.endpoints().contains(endpoint) && known.failures() == 0)
+                .findFirst()
+                .orElseGet(() -> unidentifiedAddresses.addManual(endpoint));
         markManual(contact);
         contact.postponeUntil(nowMillis);
     }
@@ -248,6 +254,8 @@ public final class AddressBook {
                     .orElseGet(() -> new Contact(node, unknown.endpoints(), unknown.source(), grouping));
         }
         manual--;
+        removeManual(former ->
+                former.endpoints().equals(unknown.endpoints()) && !former.node().equals(Optional.of(node)));
         addManual(door, unknown.source());
         return find(node).orElseThrow();
     }

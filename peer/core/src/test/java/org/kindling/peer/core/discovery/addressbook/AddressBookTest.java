@@ -257,6 +257,19 @@ class AddressBookTest {
     }
 
     @Test
+    void anAddressThatIsNamedAgainMayBelongToAnotherNode() {
+        book.addManual(peer(1).door(), "capsule");
+        book.find(peer(1).node()).orElseThrow().failed(NOW + 60_000);
+
+        book.addManual(peer(1).endpoint(), NOW);
+        Contact dialled = choose(1, NOW).get(0);
+
+        assertThat(dialled.node()).isEmpty();
+        assertThat(book.identify(dialled, peer(2).node()).isManual()).isTrue();
+        assertThat(book.manual()).isOne();
+    }
+
+    @Test
     void answeringPeerIsAddedEvenIfTheNewTableHadNoRoom() {
         for (int i = 0; i < 1_000; i++) {
             book.addNew(contactAt(i, "20.1.1.1"), "liar");

@@ -99,7 +99,8 @@ record Objections(Roster roster, Prediction prediction, String options) {
             case NOT_LINKED ->
                 "first start its peer (for a wallet: a member's peer with --validator FILE); if it runs and cannot be"
                         + " dialled, link it to this one with 'kindling peers add' on its machine";
-            case NOT_SYNCED -> "try again when 'kindling status' there shows all blocks and no problem";
+            case NOT_SYNCED ->
+                "try again when 'kindling status' there shows all blocks and no problem, and both machines have the same time";
             case CARRIES_ANOTHER_KEY ->
                 prediction.validators().contains(carried())
                         ? "it already votes as " + validator(carried())

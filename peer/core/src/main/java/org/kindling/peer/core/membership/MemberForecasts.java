@@ -93,7 +93,8 @@ public final class MemberForecasts {
                                 : Optional.empty())
                         .or(() -> isAwaited
                                 ? unfitness(presences.of(key, nowMillis))
-                                        .filter(Forecast.Objection.CARRIES_ANOTHER_KEY::equals)
+                                        .filter(why -> why == Forecast.Objection.CARRIES_ANOTHER_KEY
+                                                || presences.overlooksItsClock(key))
                                 : Optional.empty())
                         .or(() -> carrierObjection(key, role, roles));
         return new Forecast(

@@ -9,6 +9,7 @@ import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.VoteParticipation;
+import org.kindling.peer.core.voting.VotingClock;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -55,7 +56,7 @@ public final class MemberPresence {
         Optional<PublicKey> carries =
                 carriers.find(known -> known.node().equals(key)).map(Carrier::validator);
         NodeId node = NodeId.of(carrier.orElse(key));
-        Presence.Contact contact = contact(node, nowMillis);
+        Presence.Contact contact = overlooksItsClock(key) ? Presence.Contact.SYNCING : contact(node, nowMillis);
         Optional<Contact> known = discovery.book().find(node);
         boolean isVoting = spec.voting().isOn()
                 && participation.hasVotedLately(key, spec.slotAt(nowMillis))
@@ -72,6 +73,20 @@ public final class MemberPresence {
                 isVoting,
                 Math.min(seenMillis, nowMillis),
                 known.flatMap(entry -> entry.dialOrder().stream().findFirst()));
+    }
+
+    /** Whether a candidate calls itself ready although it has another time, as the peers of earlier releases do. */
+    boolean overlooksItsClock(PublicKey key) {
+        PublicKey node = carriers.find(known -> known.validator().equals(key))
+                .map(Carrier::node)
+                .orElse(key);
+        return spec.voting().isOn()
+                && sessions.find(NodeId.of(node))
+                        .filter(link -> Math.abs(link.clockOffsetMillis()) > VotingClock.toleranceMillis(spec))
+                        .flatMap(link -> carriers.of(link.link()))
+                        .filter(Message.Carries::isSynced)
+                        .isPresent()
+                && !ledger.isValidator(key);
     }
 
     /** During a rest the latest votes may be old, so the end of a link counts against them. */

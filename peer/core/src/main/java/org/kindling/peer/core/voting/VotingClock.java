@@ -8,6 +8,7 @@ import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
  * Whether the local clock is trusted enough to sign a vote.
@@ -46,10 +47,15 @@ public final class VotingClock {
         this.witness = witness;
         this.out = out;
         this.validator = setup.validator().publicKey();
-        this.isolatedWaitMillis = (long) ISOLATED_INTERVALS
-                * setup.spec().voting().checkpointSlots()
-                * setup.spec().voting().slotMillis();
+        this.isolatedWaitMillis = toleranceMillis(setup.spec());
         this.isolatedUntilMillis = nowMillis + isolatedWaitMillis;
+    }
+
+    /** A validator does not vote while its clock differs by more from all others. */
+    public static long toleranceMillis(NetworkSpec spec) {
+        return (long) ISOLATED_INTERVALS
+                * spec.voting().checkpointSlots()
+                * spec.voting().slotMillis();
     }
 
     /** Discards all observations of other clocks, which refer to the previous local time. */

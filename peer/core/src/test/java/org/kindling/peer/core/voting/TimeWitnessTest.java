@@ -9,11 +9,13 @@ import static org.kindling.peer.core.voting.LoneValidator.signedWithin;
 import static org.kindling.peer.core.voting.LoneValidator.spec;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Presence;
@@ -24,12 +26,17 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.announce.Announce;
 import org.kindling.protocol.announce.AnnounceReply;
 import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.membership.Carrier;
+import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.membership.MembershipRules;
+import org.kindling.protocol.message.Message;
 
 /** The only validator finds its clock far beyond its newest block. */
 final class TimeWitnessTest {
@@ -214,6 +221,30 @@ final class TimeWitnessTest {
 
         PublicKey node = BlockFixture.key("node").publicKey();
         assertThat(candidate.peer.view().presence(node).contact()).isEqualTo(Presence.Contact.SYNCING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,", "7200000, NOT_SYNCED"})
+    void aCandidateThatOverlooksItsOwnClockIsNotAppointed(long theirsAheadMillis, Forecast.Objection objection) {
+        List<PublicKey> admins = List.of(BlockFixture.key("admin").publicKey());
+        PeerFixture founder = running(PeerFixture.inNewNetwork(
+                spec(1).with(new MembershipRules(MembershipRules.Access.COMMUNITY, Bytes.EMPTY, 1, admins))));
+        assertThat(signedWithin(10, founder)).isNotEmpty();
+        founder.theirsAheadMillis = theirsAheadMillis;
+        LinkId link = founder.linked(1);
+        KeyPair candidate = PeerFixture.owner(link);
+
+        founder.hear(
+                link,
+                new Message.Carries(
+                        Carrier.of(founder.peer.view().network(), candidate.publicKey(), candidate, founder.now),
+                        true));
+
+        assertThat(founder.peer
+                        .view()
+                        .forecast(candidate.publicKey(), Optional.of(MemberRole.VALIDATOR))
+                        .objection())
+                .isEqualTo(Optional.ofNullable(objection));
     }
 
     @Test

@@ -69,18 +69,21 @@ final class ReachableAddress extends AddressResolverGroup<InetSocketAddress> {
 
             @Override
             protected void doResolve(InetSocketAddress name, Promise<InetSocketAddress> found) {
-                of(new Endpoint(name.getHostString(), name.getPort()))
-                        .onSuccess(found::trySuccess)
-                        .onFailure(found::tryFailure);
+                of(endpoint(name)).onSuccess(found::trySuccess).onFailure(found::tryFailure);
             }
 
             @Override
             protected void doResolveAll(InetSocketAddress name, Promise<List<InetSocketAddress>> found) {
-                of(new Endpoint(name.getHostString(), name.getPort()))
+                of(endpoint(name))
                         .onSuccess(address -> found.trySuccess(List.of(address)))
                         .onFailure(found::tryFailure);
             }
         };
+    }
+
+    /** The HTTP client keeps the brackets of an IPv6 address in a URL. */
+    private static Endpoint endpoint(InetSocketAddress name) {
+        return new Endpoint(name.getHostString().replaceAll("[\\[\\]]", ""), name.getPort());
     }
 
     @Override

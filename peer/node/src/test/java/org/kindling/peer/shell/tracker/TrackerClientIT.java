@@ -59,6 +59,11 @@ final class TrackerClientIT {
     }
 
     @Test
+    void aTrackerAtAnIpv6AddressIsDialled() throws Exception {
+        assertThat(silence("http://[::1]:1")).doesNotContain("is not a host", "unknown host", "not the address");
+    }
+
+    @Test
     void aRefusedConnectionHasAReason() throws Exception {
         assertThat(silence("http://127.0.0.1:1")).isEqualTo("connection refused");
     }

@@ -20,8 +20,8 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.membership.MemberName;
 
 /**
- * Finds the account that an argument names. Every such argument has the {@link #LABEL}, by which the build knows that it
- * must take all {@link #FORMS}. The peer is asked for the members only where the text needs them.
+ * Finds the account that an argument names. Every such argument has the {@link #LABEL}, by which the build knows
+ * that it must take all {@link #FORMS}. The peer is asked for the members only where the text needs them.
  */
 public final class AccountArgument {
     public static final String LABEL = "ACCOUNT";

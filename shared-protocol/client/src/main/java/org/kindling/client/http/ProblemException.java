@@ -37,7 +37,7 @@ public final class ProblemException extends IOException {
         return problem().code();
     }
 
-    /** Whether the server lacks the route, as one of an earlier release may. The first releases named no code for it. */
+    /** Whether the server lacks the route, as one of an earlier release may. The first one has no code for it. */
     public boolean isUnknownPath() {
         return status == HttpURLConnection.HTTP_NOT_FOUND && problem().detail().startsWith("see /openapi.yaml");
     }

@@ -221,7 +221,7 @@ final class Routes {
 
     /** Rationale: the status page manages peers with the token that the operator enters. */
     private Route route(ApiRoute<?, ?> route) {
-        return route(route, gate::admitChangeFromPage);
+        return route(route, route.method() == ApiRoute.Method.GET ? gate::admitOwner : gate::admitChangeFromPage);
     }
 
     /** @param admission checks the token, if the route needs it, before the body is read */

@@ -51,7 +51,7 @@ public record IndexAnswer<T>(T value, Height height, Optional<Hash> block) {
                         : Future.failedFuture(failure));
     }
 
-    /** As {@link #complete}; with {@code partial=true}, a peer that lacks blocks below a snapshot answers with the others. */
+    /** As {@link #complete}, but with {@code partial=true} the blocks below a snapshot may be missing. */
     public static <T, R> Future<R> completeUnlessPartial(
             RoutingContext context,
             PeerAccess peer,

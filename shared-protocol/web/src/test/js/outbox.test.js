@@ -122,6 +122,25 @@ test('a payment that has waited is made although an equal one was final before i
   assert.deepEqual([made(network), phone.read()], [['coffee', 'coffee'], []]);
 });
 
+for (const aheadMillis of [600_000, -600_000]) {
+  test(`a known nonce tells a twin from an earlier payment, with a clock ${aheadMillis} ms ahead`, async context => {
+    const network = new Network(context);
+    const [phone, laptop] = [device(network), device(network)];
+    phone.outbox.add(payment('coffee'));
+    await settle(network, phone);
+    network.pass(aheadMillis);
+    ['coffee', 'dues'].forEach(reference => phone.outbox.add(payment(reference), undefined, undefined, 1));
+    network.pass(-aheadMillis);
+    laptop.outbox.add(payment('dues'));
+    await settle(network, laptop);
+    network.produce({millis: 600_000});
+
+    await settle(network, phone);
+
+    assert.deepEqual([made(network), phone.read().map(referenceOf)], [['coffee', 'dues', 'coffee'], ['dues']]);
+  });
+}
+
 test('a transaction that was signed elsewhere is never signed again', async context => {
   const network = new Network(context);
   const phone = device(network);

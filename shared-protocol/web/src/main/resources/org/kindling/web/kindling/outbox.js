@@ -26,6 +26,7 @@ import {isRefusal} from './peers.js';
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
  * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
+ * @property {number} [seenNonce] the final nonce of the account, as this device knew it when the entry was added
  * @property {string[]} [counted] the ids of final, equal transactions that other entries account for
  * @property {boolean} [isVoid] whether a refused one can no longer take effect
  * @property {boolean} [isHidden] see {@link Outbox#hide}
@@ -103,9 +104,10 @@ export class Outbox {
    * @param {Message} payload
    * @param {Uint8Array} [sender] the first key of the account
    * @param {string} [ticket] nothing is added while an entry has this one
+   * @param {number} [seenNonce] the last known final nonce; without it, the clock tells which payments are later
    */
-  add(payload, sender = this.#key.publicKey, ticket = undefined) {
-    const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket})};
+  add(payload, sender = this.#key.publicKey, ticket = undefined, seenNonce = undefined) {
+    const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket}), seenNonce};
     /** @param {Entry} entry */
     const isRepeated = entry =>
       entry.id && !isOpen(entry) && !isSettled(entry) && entry.sender === added.sender && hasPayloadOf(entry, payload);
@@ -223,8 +225,9 @@ export class Outbox {
    * @param {Entry} entry
    */
   async #yieldToTwin(entry) {
+    const {seenNonce, timeMillis} = entry;
     for await (const sent of this.#sentBy(fromHex(entry.sender))) {
-      if (sent.timeMillis < entry.timeMillis) return;
+      if (seenNonce === undefined ? sent.timeMillis < timeMillis : sent.body.nonce < seenNonce) return;
       if (!hasPayloadOf(entry, sent.body)) continue;
       await this.#replace(
         entry,
@@ -252,7 +255,8 @@ export class Outbox {
     const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
     const payload = transactionOf(entry).body;
     const hasWaited = Date.now() > entry.timeMillis + WAITED_MILLIS;
-    if (finalNonce && hasWaited && payload.transfer && entry.sharedNonce === undefined) await this.#yieldToTwin(entry);
+    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer && entry.sharedNonce === undefined;
+    if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));
     /** @type {(now: Entry, entries: Entry[]) => number} */
     const nonceFor = (now, entries) => {
@@ -348,6 +352,7 @@ function failed(entry, code) {
 function displaced(entry, isSame) {
   if (isSame) return failed(entry, 'sent-elsewhere');
   if (!entry.isSignedHere || entry.state === 'refused') return failed(entry, 'displaced');
-  const {ticket, sender, timeMillis, counted} = entry;
-  return {ticket, sender, timeMillis, counted, transaction: unsigned(transactionOf(entry).body), state: 'waiting'};
+  const {ticket, sender, timeMillis, seenNonce, counted} = entry;
+  const transaction = unsigned(transactionOf(entry).body);
+  return {ticket, sender, timeMillis, seenNonce, counted, transaction, state: 'waiting'};
 }

@@ -173,15 +173,10 @@ export class Wallet {
 
   /** The code with which this wallet moves. It needs no connection, and the wallet goes on working here. */
   async handOver() {
-    await this.store(({outbox, history, proven, adopted = []}) => {
-      // A payment enters the history before the next proof of the account.
-      const sent = history.map(line => decode('Body', fromBase64(line.body)));
+    await this.store(stored => {
+      const {outbox, adopted = []} = stored;
       /** @param {string} sender */
-      const finalNonce = sender =>
-        Math.max(
-          (this.isOwn(fromHex(sender)) && proven?.nonce) || 0,
-          ...sent.filter(body => hex(body.sender) === sender).map(body => body.nonce + 1)
-        );
+      const finalNonce = sender => this.#finalNonce(stored, sender);
       const tickets = outbox.map(entry => entry.ticket);
       return {outbox: pinned(outbox, finalNonce), adopted: [...new Set([...adopted, ...tickets])]};
     });
@@ -195,9 +190,22 @@ export class Wallet {
     });
   }
 
+  /**
+   * The last known one. A payment enters the history before the next proof of the account.
+   * @param {storage.Stored} stored
+   * @param {string} sender
+   */
+  #finalNonce({history, proven}, sender) {
+    const sent = history.map(line => decode('Body', fromBase64(line.body)));
+    return Math.max(
+      (this.isOwn(fromHex(sender)) && proven?.nonce) || 0,
+      ...sent.filter(body => hex(body.sender) === sender).map(body => body.nonce + 1)
+    );
+  }
+
   /** @param {Message} payload @param {Uint8Array} [sender] */
   async send(payload, sender = this.account) {
-    await this.outbox.add(payload, sender);
+    await this.outbox.add(payload, sender, undefined, this.#finalNonce(this.stored, hex(sender)));
     this.refresh();
   }
 

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import java.io.IOException;
@@ -91,8 +92,11 @@ record RouterHttp(Gateway gateway, Duration limit) {
 
     /** Reads one response, which ends with its length, its last chunk or the connection. */
     static Answer read(Source source) throws IOException {
+        // Some routers end lines without CR (RFC 9112 §2.2). No answer is passed on, so nothing can be smuggled.
+        HttpDecoderConfig tolerant =
+                new HttpDecoderConfig().setStrictLineParsing(false).setValidateHeaders(false);
         EmbeddedChannel decoder =
-                new EmbeddedChannel(new HttpResponseDecoder(), new HttpObjectAggregator(BODY_BYTES_MAX));
+                new EmbeddedChannel(new HttpResponseDecoder(tolerant), new HttpObjectAggregator(BODY_BYTES_MAX));
         try {
             int total = 0;
             while (decoder.inboundMessages().isEmpty() && decoder.isOpen() && total <= ANSWER_BYTES_MAX) {

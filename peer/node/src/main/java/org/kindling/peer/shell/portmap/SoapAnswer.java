@@ -11,18 +11,18 @@ import java.util.Map;
  */
 record SoapAnswer(int error, Map<String, String> fields) {
     private static final int OK = 200;
+    private static final int ACTION_FAILED = 501;
 
     static SoapAnswer of(RouterHttp.Answer answer) throws IOException {
         Map<String, String> fields = new HashMap<>();
-        if (!answer.body().isBlank()) {
-            Xml.records(answer.body()).forEach(fields::putAll);
-        }
+        Xml.records(answer.body()).forEach(fields::putAll);
         String code = fields.getOrDefault("errorCode", "");
         if (code.matches("[1-9][0-9]{0,3}")) {
             return new SoapAnswer(Integer.parseInt(code), fields);
         }
         if (answer.status() != OK) {
-            throw new Refusal("HTTP status " + answer.status());
+            // Some routers give no reason for any failure, not even for an entry that does not exist.
+            return new SoapAnswer(ACTION_FAILED, Map.of("errorDescription", "(HTTP status " + answer.status() + ")"));
         }
         return new SoapAnswer(0, fields);
     }

@@ -25,8 +25,21 @@ final class Ssdp {
     private static final int LOCATIONS_MAX = 4;
     private static final int SERVICES_MAX = 4;
     private static final String LOCATION = "LOCATION:";
-    private static final String SEARCH = "M-SEARCH * HTTP/1.1\r\nHOST: " + GROUP + ":1900\r\nMAN: \"ssdp:discover\"\r\n"
-            + "MX: 1\r\nST: urn:schemas-upnp-org:device:InternetGatewayDevice:";
+    private static final String SEARCH =
+            "M-SEARCH * HTTP/1.1\r\nHOST: " + GROUP + ":1900\r\nMAN: \"ssdp:discover\"\r\n" + "MX: 1\r\nST: ";
+    private static final List<String> GATEWAYS = List.of(
+            "urn:schemas-upnp-org:device:InternetGatewayDevice:1",
+            "urn:schemas-upnp-org:device:InternetGatewayDevice:2");
+
+    /**
+     * Some routers answer only one of these. They are sent last, because the other devices of a router answer too, and
+     * would use up {@link #LOCATIONS_MAX}.
+     */
+    private static final List<String> LAST_RESORT = List.of(
+            "urn:schemas-upnp-org:service:WANIPConnection:1",
+            "urn:schemas-upnp-org:service:WANPPPConnection:1",
+            "upnp:rootdevice");
+
     private static final Pattern SERVICE = Pattern.compile("urn:schemas-upnp-org:service:WAN(IP|PPP)Connection:[12]");
 
     private Ssdp() {}
@@ -40,7 +53,10 @@ final class Ssdp {
         Set<URI> tried = new HashSet<>();
         try (DatagramSocket socket = gateway.openDatagrams()) {
             for (int sent = 0; sent < Timing.SENDS; sent++) {
-                send(socket, gateway);
+                send(socket, gateway, GATEWAYS);
+                if (sent == Timing.SENDS - 1) {
+                    send(socket, gateway, LAST_RESORT);
+                }
                 // Longer than for PCP: a router may wait for MX seconds.
                 Deadline deadline = Deadline.after(timing.resend().multipliedBy(2L << sent));
                 for (Optional<byte[]> answer = gateway.receive(socket, deadline);
@@ -59,7 +75,7 @@ final class Ssdp {
         throw new IOException("the router offers no UPnP gateway");
     }
 
-    private static void send(DatagramSocket socket, Gateway gateway) throws IOException {
+    private static void send(DatagramSocket socket, Gateway gateway, List<String> types) throws IOException {
         for (InetSocketAddress target : gateway.ssdp()) {
             if (target.getAddress().isMulticastAddress()) {
                 NetworkInterface lan = NetworkInterface.getByInetAddress(gateway.local());
@@ -68,8 +84,8 @@ final class Ssdp {
                 }
                 socket.setOption(StandardSocketOptions.IP_MULTICAST_IF, lan);
             }
-            for (int version = 1; version <= 2; version++) {
-                byte[] search = (SEARCH + version + "\r\n\r\n").getBytes(ISO_8859_1);
+            for (String type : types) {
+                byte[] search = (SEARCH + type + "\r\n\r\n").getBytes(ISO_8859_1);
                 socket.send(new DatagramPacket(search, search.length, target));
             }
         }

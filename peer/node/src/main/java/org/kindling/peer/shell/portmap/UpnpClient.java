@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,12 +26,12 @@ final class UpnpClient implements MappingClient {
 
     private static final int OTHER_PORTS = 22_000;
 
-    private static final int INVALID_ACTION = 401;
-    private static final int INVALID_ARGUMENTS = 402;
-    private static final int NOT_IMPLEMENTED = 602;
+    private static final int RANK_CONNECTED = 2;
+    private static final int RANK_PUBLIC = 1;
+
     private static final int NOT_AUTHORIZED = 606;
+    private static final int NO_SUCH_ENTRY = 714;
     private static final int CONFLICT = 718;
-    private static final int ONLY_PERMANENT_LEASES = 725;
     private static final int CONFLICT_WITH_OTHER_MECHANISM = 729;
 
     private static final String ENVELOPE = "<?xml version=\"1.0\"?>\r\n"
@@ -55,10 +56,17 @@ final class UpnpClient implements MappingClient {
     /** The same after a restart, so that the peer finds the entry that it has left behind. */
     private final Set<Integer> candidates = new LinkedHashSet<>();
 
+    private List<Ssdp.Service> services = List.of();
     private Ssdp.@Nullable Service service;
     private @Nullable IpAddress externalAddress;
     private int externalPort;
     private boolean isGranted;
+
+    /**
+     * What else the router may say of the entry that this client has written at {@code externalPort}. Rationale: some
+     * routers hide entries or change their description, and these must be removed too.
+     */
+    private Set<Entry> disguises = Set.of();
 
     /** @param seed differs between the peers behind one router */
     UpnpClient(Gateway gateway, int port, int seed, Timing timing) {
@@ -97,15 +105,18 @@ final class UpnpClient implements MappingClient {
             if (entry == Entry.TAKEN) {
                 break;
             }
-            externalPort = candidate.getKey();
+            if (externalPort != candidate.getKey()) {
+                externalPort = candidate.getKey();
+                disguises = Set.of();
+            }
             isGranted = false;
-            SoapAnswer answer = entry == Entry.SUITABLE ? new SoapAnswer(0, Map.of()) : add();
+            SoapAnswer answer = entry == Entry.SUITABLE ? new SoapAnswer(0, Map.of()) : write();
             // Some routers cannot renew an entry; it is made again when it has expired.
             isGranted = answer.isSuccess() || (entry == Entry.OURS && answer.error() == CONFLICT);
             if (isGranted) {
                 return Grant.of(address, externalPort, timing.lifetime());
             }
-            if (answer.error() != CONFLICT && answer.error() != CONFLICT_WITH_OTHER_MECHANISM) {
+            if (!isConflict(answer)) {
                 refusal = refusal(answer);
             }
         }
@@ -115,33 +126,62 @@ final class UpnpClient implements MappingClient {
     @Override
     public boolean isIntact() throws IOException {
         Entry entry = entry(externalPort);
-        return entry != Entry.FREE && entry != Entry.TAKEN && askAddress().equals(Optional.ofNullable(externalAddress));
+        return (entry == Entry.OURS || entry == Entry.SUITABLE)
+                && askAddress().equals(Optional.ofNullable(externalAddress));
     }
 
     @Override
     public void unmap() throws IOException {
-        if (externalPort != 0) {
-            Entry entry = entry(externalPort);
-            if (entry == Entry.OURS || (entry == Entry.UNKNOWN && isGranted)) {
-                call("DeletePortMapping", key(externalPort));
-            }
+        if (externalPort != 0 && entry(externalPort) == Entry.OURS) {
+            call("DeletePortMapping", key(externalPort));
         }
     }
 
     /** Chooses the service that is online, and returns its address. A restarted router may have other URLs. */
     private IpAddress connect() throws IOException {
-        Optional<IpAddress> known = service == null ? Optional.empty() : askAddressQuietly();
+        Optional<IpAddress> known = choose();
         if (known.isPresent()) {
             return known.get();
         }
-        for (Ssdp.Service found : Ssdp.search(http, timing)) {
-            service = found;
+        services = Ssdp.search(http, timing);
+        return choose().orElseThrow(Refusal::noExternalAddress);
+    }
+
+    /**
+     * Of the services with an address, prefers a connected one, then one with a public address. Rationale: an unused
+     * service may keep an old address, and one for telephony or television has a private one.
+     */
+    private Optional<IpAddress> choose() {
+        Ssdp.Service before = service;
+        Ssdp.Service best = before;
+        Optional<IpAddress> bestAddress = Optional.empty();
+        int bestRank = -1;
+        for (int i = 0; i < services.size() && bestRank < RANK_CONNECTED + RANK_PUBLIC; i++) {
+            service = services.get(i);
             Optional<IpAddress> address = askAddressQuietly();
             if (address.isPresent()) {
-                return address.get();
+                int rank = (services.size() > 1 && isDisconnected() ? 0 : RANK_CONNECTED)
+                        + (address.get().isPublic() ? RANK_PUBLIC : 0);
+                if (rank > bestRank) {
+                    best = service;
+                    bestAddress = address;
+                    bestRank = rank;
+                }
             }
         }
-        throw Refusal.noExternalAddress();
+        // A choice that the stop has cut short must not lead the removal to another service.
+        boolean isCutShort = Thread.currentThread().isInterrupted();
+        service = isCutShort ? before : best;
+        return bestAddress.filter(address -> !isCutShort);
+    }
+
+    /** False if the router does not tell. */
+    private boolean isDisconnected() {
+        try {
+            return !call("GetStatusInfo", "").field("NewConnectionStatus").matches("(?i)Connected|Up|");
+        } catch (IOException unused) {
+            return false;
+        }
     }
 
     private Optional<IpAddress> askAddressQuietly() {
@@ -158,9 +198,14 @@ final class UpnpClient implements MappingClient {
     }
 
     private Entry entry(int external) throws IOException {
+        Entry shown = shown(external);
+        return external == externalPort && disguises.contains(shown) ? Entry.OURS : shown;
+    }
+
+    private Entry shown(int external) throws IOException {
         SoapAnswer answer = call("GetSpecificPortMappingEntry", key(external));
-        if (!answer.isSuccess()) {
-            return answer.error() == INVALID_ACTION || answer.error() == NOT_IMPLEMENTED ? Entry.UNKNOWN : Entry.FREE;
+        if (!answer.isSuccess() || answer.field("NewInternalClient").isEmpty()) {
+            return answer.error() == NO_SUCH_ENTRY ? Entry.FREE : Entry.UNKNOWN;
         }
         if (!answer.field("NewInternalClient").equals(local)
                 || !answer.field("NewInternalPort").equals(String.valueOf(port))
@@ -170,11 +215,35 @@ final class UpnpClient implements MappingClient {
         return answer.field("NewPortMappingDescription").equals(DESCRIPTION) ? Entry.OURS : Entry.SUITABLE;
     }
 
+    /** Adds the entry, and reads how the router shows it. */
+    private SoapAnswer write() throws IOException {
+        Set<Entry> before = disguises;
+        // If the peer stops before the answer, the entry may exist.
+        disguises = Set.of(Entry.SUITABLE, Entry.FREE, Entry.UNKNOWN);
+        SoapAnswer answer = add();
+        if (!answer.isSuccess()) {
+            disguises = before;
+            return answer;
+        }
+        try {
+            Entry shown = shown(externalPort);
+            disguises = shown == Entry.TAKEN ? Set.of() : Set.of(shown);
+        } catch (IOException unread) {
+            // The mapping is granted all the same.
+        }
+        return answer;
+    }
+
+    /** Routers that have only permanent leases should refuse others with 725; some say 402, 501 or nothing. */
     private SoapAnswer add() throws IOException {
         SoapAnswer answer = add(timing.lifetime());
-        return answer.error() == ONLY_PERMANENT_LEASES || answer.error() == INVALID_ARGUMENTS
-                ? add(Duration.ZERO)
-                : answer;
+        return answer.isSuccess() || isConflict(answer) || answer.error() == NOT_AUTHORIZED
+                ? answer
+                : add(Duration.ZERO);
+    }
+
+    private static boolean isConflict(SoapAnswer answer) {
+        return answer.error() == CONFLICT || answer.error() == CONFLICT_WITH_OTHER_MECHANISM;
     }
 
     private SoapAnswer add(Duration lease) throws IOException {

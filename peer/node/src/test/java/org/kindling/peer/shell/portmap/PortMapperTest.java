@@ -6,16 +6,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.kindling.peer.boundary.nat.PortMapping;
 import org.kindling.peer.boundary.nat.PortMapping.Protocol;
+import org.kindling.peer.shell.portmap.StubRouter.Oddity;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.tracker.Patience;
 
@@ -184,6 +189,61 @@ final class PortMapperTest {
         mapper.close();
 
         assertThat(router.entries).isEmpty();
+    }
+
+    static Stream<Set<Oddity>> oddRouters() {
+        return Stream.concat(
+                Stream.of(Oddity.values()).map(Set::of),
+                Stream.of(
+                        Set.of(Oddity.HIDDEN_ENTRIES, Oddity.NO_RENEWAL),
+                        EnumSet.complementOf(EnumSet.of(Oddity.NO_RENEWAL))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("oddRouters")
+    void keepsOneMappingAtAnOddRouterAndRemovesItAtTheEnd(Set<Oddity> oddities) throws IOException {
+        StubRouter router = router(Protocol.UPNP);
+        router.oddities.addAll(oddities);
+        Duration patience = Duration.ofSeconds(30);
+        timing = new Timing(NEVER, SOON, SOON, SOON, Duration.ofMillis(20), patience, patience);
+
+        PortMapper mapper = start(router::gateway);
+        awaitGrant("60.0.1.2");
+        int additions = router.additions.get();
+        mapper.addressesChanged();
+        Patience.until("a renewal", () -> router.additions.get() > additions);
+        int requests = router.requests.get();
+        Patience.until("some polls", () -> router.requests.get() > requests + 6);
+        assertThat(router.entries).containsOnlyKeys(PORT);
+        mapper.close();
+
+        assertThat(router.entries).isEmpty();
+    }
+
+    @Test
+    void leavesAnEntryWhoseDescriptionIsNotEscaped() throws IOException {
+        StubRouter router = router(Protocol.UPNP);
+        StubRouter.Entry other = new StubRouter.Entry("192.168.1.99", PORT, "Tom & Jerry <tv>", 0);
+        router.entries.put(PORT, other);
+
+        PortMapper mapper = start(router::gateway);
+        assertThat(awaitGrant("60.0.1.2")).isNotEqualTo(PORT);
+        mapper.close();
+
+        assertThat(router.entries).isEqualTo(Map.of(PORT, other));
+    }
+
+    @Test
+    void leavesAHiddenEntryOfAnotherHost() throws IOException {
+        StubRouter router = router(Protocol.UPNP);
+        router.oddities.addAll(Set.of(Oddity.HIDDEN_ENTRIES, Oddity.NO_RENEWAL));
+        router.entries.put(PORT, OF_ANOTHER_HOST);
+
+        PortMapper mapper = start(router::gateway);
+        assertThat(awaitGrant("60.0.1.2")).isNotEqualTo(PORT);
+        mapper.close();
+
+        assertThat(router.entries).isEqualTo(Map.of(PORT, OF_ANOTHER_HOST));
     }
 
     @Test

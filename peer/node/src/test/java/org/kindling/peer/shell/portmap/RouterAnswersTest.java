@@ -3,6 +3,7 @@ package org.kindling.peer.shell.portmap;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
@@ -16,9 +17,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +49,7 @@ final class RouterAnswersTest {
     private static final String CHUNKED =
             "HTTP/1.1 500 Error|Transfer-Encoding: chunked||e|<a><errorCode>|13|718</errorCode></a>|0||"
                     .replace("|", "\r\n");
+    private static final String WITHOUT_CR = CHUNKED.replace("Error\r", "Error").replace("chunked\r\n\r", "chunked\n");
     private static final String WINDOWS = """
             Aktive Routen:
                  Netzwerkziel    Netzwerkmaske          Gateway    Schnittstelle Metrik
@@ -123,16 +129,48 @@ final class RouterAnswersTest {
     }
 
     @Test
-    void xmlWithADtdAnEntityOrDeepNestingIsRefused() {
-        for (String xml : List.of(
-                "<!DOCTYPE a [<!ENTITY e \"x\">]><a>&e;</a>", "<a>&e;</a>", "<a>".repeat(99) + "</a>".repeat(99))) {
-            assertThatThrownBy(() -> Xml.records(xml)).as(xml).isInstanceOf(IOException.class);
+    void entitiesOfADtdAreNotExpandedAndDeepNestingIsRefused() throws IOException {
+        assertThat(Xml.records("<!DOCTYPE a [<!ENTITY e \"x\">]><a><b>&e;</b></a>"))
+                .containsExactly(Map.of("b", "&e;"));
+        assertThatThrownBy(() -> Xml.records("<a>".repeat(99) + "</a>".repeat(99)))
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void referencesSectionsCommentsAndAttributesAreRead() throws IOException {
+        assertThat(Xml.records("<s:a x='1'><!-- <f>1</f> --><b>&lt;&#65;&#x42;$ & &amp;amp;</b><c />"
+                        + "<u:d><![CDATA[<&lt;]]></u:d ></x><e>60.0.1"))
+                .containsExactly(Map.of("b", "<AB$ & &amp;", "c", "", "d", "<&lt;"));
+    }
+
+    @Test
+    void anUnescapedNameDoesNotHideTheOtherFields() {
+        Random random = new Random(1);
+        List<String> parts = List.of("&", "<", ">", "/", " ", "x", ";", "#", "!", "?", "\1", "<x>", "</x>", "&#9");
+        for (int round = 0; round < 1_000; round++) {
+            checkName(random.ints(random.nextInt(12), 0, parts.size())
+                    .mapToObj(parts::get)
+                    .collect(Collectors.joining()));
+        }
+    }
+
+    /** Holds for each name that neither nests deeply nor has the tags around it, a comment or a section. */
+    static void checkName(String name) {
+        if (name.length() < 60 && Stream.of("<!--", "<![", "root", "name").noneMatch(name::contains)) {
+            assertThatCode(() -> assertThat(Xml.records("<root><a>1</a><name>" + name + "</name><b>2</b></root>"))
+                            .last(InstanceOfAssertFactories.MAP)
+                            .containsEntry("a", "1")
+                            .containsEntry("b", "2"))
+                    .as(name)
+                    .doesNotThrowAnyException();
         }
     }
 
     @Test
-    void aChunkedFaultIsRead() throws IOException {
-        assertThat(SoapAnswer.of(http(CHUNKED.getBytes(UTF_8))).error()).isEqualTo(718);
+    void aChunkedFaultIsReadAlsoIfItsHeaderLinesLackTheCarriageReturn() throws IOException {
+        for (String answer : List.of(CHUNKED, WITHOUT_CR)) {
+            assertThat(SoapAnswer.of(http(answer.getBytes(UTF_8))).error()).isEqualTo(718);
+        }
     }
 
     @Test
@@ -188,6 +226,7 @@ final class RouterAnswersTest {
             checkDatagram(changed(hex(PMP_ANSWER), random));
             checkDatagram(changed(("HTTP/1.1 200 OK\r\nLOCATION: " + LOCATION).getBytes(UTF_8), random));
             checkHttp(changed(CHUNKED.getBytes(UTF_8), random));
+            checkHttp(changed(WITHOUT_CR.getBytes(UTF_8), random));
             checkDescription(changed(DESCRIPTION.getBytes(UTF_8), random));
             checkRoutes(changed(WINDOWS.getBytes(UTF_8), random));
         }

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +33,24 @@ final class StubRouter implements AutoCloseable {
     /** @param owner the nonce for PCP, the description for UPnP */
     record Entry(String client, int port, String owner, long leaseSeconds) {}
 
+    /** How real routers depart from UPnP. */
+    enum Oddity {
+        DISCONNECTED_FIRST_SERVICE,
+        FIRST_SERVICE_WITH_PRIVATE_ADDRESS,
+        UNESCAPED_NAME,
+        LINES_WITHOUT_CR,
+        ONLY_ROOT_DEVICE,
+        ONLY_PERMANENT_LEASES_WITH_501,
+        EMPTY_ERRORS,
+        HIDDEN_ENTRIES,
+        OWN_DESCRIPTIONS,
+        NO_RENEWAL
+    }
+
+    final Set<Oddity> oddities = ConcurrentHashMap.newKeySet();
     final Map<Integer, Entry> entries = new ConcurrentHashMap<>();
     final AtomicInteger writes = new AtomicInteger();
+    final AtomicInteger additions = new AtomicInteger();
     final AtomicInteger requests = new AtomicInteger();
     final List<String> paths = new CopyOnWriteArrayList<>();
 
@@ -53,7 +70,7 @@ final class StubRouter implements AutoCloseable {
     StubRouter(Protocol protocol) throws IOException {
         this.protocol = protocol;
         serve(() -> answer(pcp, this::binary));
-        serve(() -> answer(ssdp, search -> location()));
+        serve(() -> answer(ssdp, this::location));
         serve(this::answerHttp);
     }
 
@@ -95,7 +112,9 @@ final class StubRouter implements AutoCloseable {
         requests.incrementAndGet();
         if (!isSilent) {
             byte[] answer = answers.apply(Arrays.copyOf(packet.getData(), packet.getLength()));
-            socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+            if (answer.length > 0) {
+                socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+            }
         }
     }
 
@@ -147,8 +166,15 @@ final class StubRouter implements AutoCloseable {
         return external;
     }
 
-    private byte[] location() {
-        return ("HTTP/1.1 200 OK\r\nLocation: http://127.0.0.1:" + http.getLocalPort() + "/root.xml\r\n\r\n")
+    private byte[] location(byte[] search) {
+        if (oddities.contains(Oddity.ONLY_ROOT_DEVICE) && !new String(search, UTF_8).contains("ST: upnp:rootdevice")) {
+            return new byte[0];
+        }
+        return http("200 OK\r\nLocation: http://127.0.0.1:" + http.getLocalPort() + "/root.xml\r\n\r\n");
+    }
+
+    private byte[] http(String response) {
+        return ("HTTP/1.1 " + (oddities.contains(Oddity.LINES_WITHOUT_CR) ? response.replace("\r", "") : response))
                 .getBytes(UTF_8);
     }
 
@@ -168,7 +194,7 @@ final class StubRouter implements AutoCloseable {
             if (isSilent) {
                 socket.getInputStream().read();
             } else {
-                socket.getOutputStream().write(("HTTP/1.1 " + response(request)).getBytes(UTF_8));
+                socket.getOutputStream().write(http(response(request)));
             }
         }
     }
@@ -178,11 +204,18 @@ final class StubRouter implements AutoCloseable {
             return "302 Found\r\nLocation: /moved.xml\r\n\r\n";
         }
         if (request.startsWith("GET")) {
-            return "200 OK\r\n\r\n<root><serviceList>" + service("/offline") + service("control")
-                    + "</serviceList></root>";
+            String name = oddities.contains(Oddity.UNESCAPED_NAME) ? "Box & Co <home> <3 \1" : "Box";
+            return "200 OK\r\n\r\n<root><friendlyName>" + name + "</friendlyName><serviceList>" + service("/offline")
+                    + service("control") + "</serviceList></root>";
+        }
+        boolean isOnline = request.startsWith("POST /control ");
+        if (request.contains("#GetStatusInfo")) {
+            boolean isConnected = isOnline || !oddities.contains(Oddity.DISCONNECTED_FIRST_SERVICE);
+            return success(
+                    "<NewConnectionStatus>" + (isConnected ? "Connected" : "Disconnected") + "</NewConnectionStatus>");
         }
         if (request.contains("#GetExternalIPAddress")) {
-            String text = request.startsWith("POST /control ") ? new IpAddress(Bytes.of(address)).text() : "";
+            String text = isOnline ? new IpAddress(Bytes.of(address)).text() : addressOfFirstService();
             return success("<NewExternalIPAddress>" + text + "</NewExternalIPAddress>");
         }
         int external = Integer.parseInt(field(request, "NewExternalPort"));
@@ -194,25 +227,41 @@ final class StubRouter implements AutoCloseable {
             return add(external, request);
         }
         Entry entry = entries.get(external);
-        return entry == null
+        return entry == null || oddities.contains(Oddity.HIDDEN_ENTRIES)
                 ? fault(714)
                 : success("<NewInternalPort>" + entry.port() + "</NewInternalPort><NewInternalClient>" + entry.client()
                         + "</NewInternalClient><NewPortMappingDescription>" + entry.owner()
                         + "</NewPortMappingDescription>");
     }
 
+    private String addressOfFirstService() {
+        if (oddities.contains(Oddity.DISCONNECTED_FIRST_SERVICE)) {
+            return "60.9.9.9";
+        }
+        return oddities.contains(Oddity.FIRST_SERVICE_WITH_PRIVATE_ADDRESS) ? "10.20.30.40" : "";
+    }
+
     /** Replaces the entry of another host without complaint, as some routers do. */
     private String add(int external, String request) {
+        additions.incrementAndGet();
         long lease = Long.parseLong(field(request, "NewLeaseDuration"));
         if (isRefusing || (hasOnlyPermanentLeases && lease != 0)) {
             return fault(isRefusing ? 606 : 725);
+        }
+        if (oddities.contains(Oddity.ONLY_PERMANENT_LEASES_WITH_501) && lease != 0) {
+            return fault(501);
+        }
+        if (oddities.contains(Oddity.NO_RENEWAL) && entries.containsKey(external)) {
+            return fault(718);
         }
         entries.put(
                 external,
                 new Entry(
                         field(request, "NewInternalClient"),
                         Integer.parseInt(field(request, "NewInternalPort")),
-                        field(request, "NewPortMappingDescription"),
+                        oddities.contains(Oddity.OWN_DESCRIPTIONS)
+                                ? "UPnP"
+                                : field(request, "NewPortMappingDescription"),
                         lease));
         writes.incrementAndGet();
         return success("");
@@ -226,7 +275,10 @@ final class StubRouter implements AutoCloseable {
         return "200 OK\r\n\r\n<s:Envelope><s:Body><u:Response>" + fields + "</u:Response></s:Body></s:Envelope>";
     }
 
-    private static String fault(int code) {
+    private String fault(int code) {
+        if (oddities.contains(Oddity.EMPTY_ERRORS)) {
+            return "500 Error\r\n\r\n";
+        }
         return "500 Error\r\n\r\n<s:Fault><UPnPError><errorCode>" + code + "</errorCode></UPnPError></s:Fault>";
     }
 

@@ -40,6 +40,11 @@ public final class EventReaders {
         this.keepAlive = vertx.setPeriodic(KEEP_ALIVE_MILLIS, timer -> send(": keep-alive\n\n"));
     }
 
+    /** Sets the headers of every stream of events. Without the second one, nginx holds events back in its buffer. */
+    public static HttpServerResponse asStream(HttpServerResponse response) {
+        return response.putHeader("Content-Type", "text/event-stream").putHeader("X-Accel-Buffering", "no");
+    }
+
     /**
      * Adds a client. A HEAD request gets the headers only.
      *
@@ -59,10 +64,8 @@ public final class EventReaders {
         if (readers.size() >= READERS_MAX) {
             return false;
         }
-        HttpServerResponse response = context.response()
-                .setChunked(true)
-                .setWriteQueueMaxSize(QUEUE_BYTES_MAX)
-                .putHeader("Content-Type", "text/event-stream");
+        HttpServerResponse response =
+                asStream(context.response()).setChunked(true).setWriteQueueMaxSize(QUEUE_BYTES_MAX);
         if (context.request().method().equals(HttpMethod.HEAD)) {
             response.end();
             return true;

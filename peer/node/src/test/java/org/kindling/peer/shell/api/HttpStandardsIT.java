@@ -64,6 +64,7 @@ final class HttpStandardsIT {
         }
         RawResponse events = peer.request("HEAD", "/v1/events").send();
         assertThat(events.header("Content-Type")).isEqualTo("text/event-stream");
+        assertThat(events.header("X-Accel-Buffering")).isEqualTo("no");
         assertThat(peer.server.routes().events().readers()).isZero();
     }
 

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.kindling.api.PeerRoutes;
 import org.kindling.api.json.Json;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
+import org.kindling.http.EventReaders;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.shell.PeerAccess;
@@ -148,9 +148,7 @@ public final class FinalStreams {
                     .answer(context);
             return;
         }
-        reader.response
-                .putHeader("Content-Type", PeerRoutes.FINAL_EVENTS.mediaType())
-                .putHeader("X-Accel-Buffering", "no");
+        EventReaders.asStream(reader.response);
         if (context.request().method().equals(HttpMethod.HEAD)) {
             reader.response.end();
             return;

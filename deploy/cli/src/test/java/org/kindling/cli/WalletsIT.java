@@ -89,6 +89,15 @@ final class WalletsIT {
                             .out())
                     .startsWith(all.get(1).cursor() + " ")
                     .contains("1.00 EUR to ", "(Anna)");
+            // No further transaction comes, so no failed write tells the command that its reader has gone.
+            List<String> piped = List.of("bash", "-o", "pipefail", "-c", "\"$@\" | head -1", "bash");
+            String after = all.get(0).cursor().toString();
+            try (Kindling watch =
+                    Kindling.start(piped, directory, "watch", "--after", after, "--data", club.path("me"))) {
+                Kindling.Said said = watch.end();
+                assertThat(said.exitCode()).as(said.err()).isZero();
+                assertThat(said.out()).startsWith(all.get(1).cursor() + " ");
+            }
             assertThat(succeed("wallet", "balance", "Anna", "--data", club.path("me"))
                             .out()
                             .strip())

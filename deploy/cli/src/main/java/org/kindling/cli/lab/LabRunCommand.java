@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -71,17 +72,21 @@ final class LabRunCommand implements Callable<Integer> {
     }
 
     @Override
+    @SuppressWarnings("try") // the watch acts by itself
     public Integer call() {
         Scenario scenario = scenario();
         OptionalInt count = peers == null ? OptionalInt.empty() : OptionalInt.of(checked(peers));
         SeedRange range = SeedRange.parse(seeds);
-        ScenarioReport report = ScenarioRunner.run(
-                scenario.name(),
-                count,
-                homeShare(),
-                range.from(),
-                range.to(),
-                (run, done, all) -> printer.message(line(run, done, all)));
+        ScenarioReport report;
+        try (ReaderWatch reader = ReaderWatch.exiting(ExitCode.FAILED)) {
+            report = ScenarioRunner.run(
+                    scenario.name(),
+                    count,
+                    homeShare(),
+                    range.from(),
+                    range.to(),
+                    (run, done, all) -> printer.message(line(run, done, all)));
+        }
         if (printer.isJson()) {
             printer.line(report.json());
         } else {

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -93,9 +94,13 @@ final class LabSearchCommand implements Callable<Integer> {
     private record Failure(String property, String failure, String replay) {}
 
     @Override
+    @SuppressWarnings("try") // the watch acts by itself
     public Integer call() {
         List<ClubHistory> histories = histories();
-        ClubSearch.Result result = ClubSearch.search(histories, report -> show(report, histories.size()));
+        ClubSearch.Result result;
+        try (ReaderWatch reader = ReaderWatch.exiting(ExitCode.FAILED)) {
+            result = ClubSearch.search(histories, report -> show(report, histories.size()));
+        }
         List<Failure> failures = result.findings().parallelStream()
                 .map(found -> isUnshrunk ? found : ClubSearch.shrunk(found))
                 .map(found -> new Failure(

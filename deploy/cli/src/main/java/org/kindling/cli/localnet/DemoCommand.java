@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.ConsensusOption;
@@ -115,6 +116,7 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean isJson;
 
     @Override
+    @SuppressWarnings("try") // the watch acts by itself
     public Integer call() {
         if (peers < 3 || peers > 200) {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 3 to 200");
@@ -135,7 +137,8 @@ public final class DemoCommand implements Callable<Integer> {
                 !isJson && CommandLine.Help.Ansi.AUTO.enabled());
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
-        try (LocalNetwork network = (consensus.isStake() ? builder : builder.spec(onWork())).build()) {
+        try (ReaderWatch reader = ReaderWatch.start(isKept ? () -> {} : stopper::stop);
+                LocalNetwork network = (consensus.isStake() ? builder : builder.spec(onWork())).build()) {
             printPlan(demoOutput, network, directory);
             Demonstration demonstration = new Demonstration(network, time, seed, demoOutput, stopper);
             DemoResult demoResult = demonstration.run();

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
+import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
@@ -76,6 +77,7 @@ public final class WatchCommand implements Runnable {
     private Printer printer;
 
     @Override
+    @SuppressWarnings("try") // the watch acts by itself
     public void run() {
         Optional<Cursor> start = Optional.ofNullable(after)
                 .map(text -> Cursor.parse(text)
@@ -84,6 +86,12 @@ public final class WatchCommand implements Runnable {
                                 "--after is '" + text + "', which is no cursor such as 120.3, nor a height")));
         LedgerWords words = LedgerWords.of(peer);
         FinalWatch watch = new FinalWatch(accounts.stream().map(words::address).toList(), Set.copyOf(kinds), start);
+        try (ReaderWatch reader = ReaderWatch.exiting(ExitCode.OK)) {
+            follow(watch, words);
+        }
+    }
+
+    private void follow(FinalWatch watch, LedgerWords words) {
         boolean isWarned = false;
         while (left > 0 && !printer.isClosed()) {
             long leftBefore = left;

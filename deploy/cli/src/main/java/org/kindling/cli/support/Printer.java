@@ -77,7 +77,6 @@ public final class Printer {
         printJson(Json.writePretty(answer));
     }
 
-    /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
     /** One of many results, on one line. */
     public void jsonLine(Record value) {
         printJson(Json.write(value));
@@ -85,9 +84,11 @@ public final class Printer {
 
     /** Whether the output has failed, such as a pipe whose reader has ended. */
     public boolean isClosed() {
-        return command.commandLine().getOut().checkError();
+        // Picocli writes to System.out, which keeps its errors to itself.
+        return command.commandLine().getOut().checkError() || System.out.checkError();
     }
 
+    /** Characters that could harm a terminal are written as JSON escapes, so programs still read the exact text. */
     private void printJson(String json) {
         print(Printable.escaped(json, Printer::jsonEscape));
     }

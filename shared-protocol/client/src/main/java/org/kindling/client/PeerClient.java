@@ -37,8 +37,8 @@ import org.kindling.protocol.ledger.Transaction;
  * signs nothing and repeats no change. Creating one sends no request.
  */
 public final class PeerClient extends RouteClient {
-    private PeerClient(String url, String token) {
-        super(url, token, ServerKind.PEER);
+    private PeerClient(String url, String token, ServerKind kind) {
+        super(url, token, kind);
     }
 
     private PeerClient(Locator locator) {
@@ -55,7 +55,16 @@ public final class PeerClient extends RouteClient {
      * @param token the content of {@code api.token} in the peer's data directory
      */
     public static PeerClient of(String url, String token) {
-        return new PeerClient(url, token);
+        return new PeerClient(url, token, ServerKind.PEER);
+    }
+
+    /**
+     * The public listener of a peer. Unlike the token of an API, a session also passes a proxy over plain HTTP.
+     *
+     * @param session the token from the sign-in; empty before it
+     */
+    public static PeerClient ofWalletListener(String url, String session) {
+        return new PeerClient(url, session, ServerKind.WALLET_LISTENER);
     }
 
     /** The peer with this data directory, also after it has restarted on another port. */

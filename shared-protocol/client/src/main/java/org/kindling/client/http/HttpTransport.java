@@ -6,11 +6,12 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URL;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends HTTP requests to one server, over connections that the JDK keeps alive.
  *
- * <p>It uses no proxy and follows no redirect, so that the token reaches only this server. It never sends a change
- * twice.
+ * <p>It uses the proxy that the JVM is set to, unless that could read the token of an API. It follows no redirect, so
+ * that the token reaches only this server. It never sends a change twice.
  *
  * <p>Rationale for {@link HttpURLConnection}: {@code java.net.http} takes longer to load than a whole command may.
  */
@@ -75,7 +76,9 @@ final class HttpTransport {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted while waiting for " + base);
         }
-        HttpURLConnection connection = (HttpURLConnection) url(target).openConnection(Proxy.NO_PROXY);
+        URI uri = uri(target);
+        Proxy proxy = proxy(uri);
+        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(proxy);
         connection.setRequestMethod(method);
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
@@ -96,17 +99,32 @@ final class HttpTransport {
             connection.connect();
             return connection;
         } catch (IOException e) {
-            throw new UnreachableException(notConnected(e), /* isUnsent= */ true, e);
+            throw new UnreachableException(notConnected(e) + through(proxy), /* isUnsent= */ true, e);
         }
     }
 
-    private URL url(String target) throws IOException {
+    private Proxy proxy(URI uri) {
+        ProxySelector selector = ProxySelector.getDefault();
+        boolean showsApiToken =
+                !token.isEmpty() && uri.getScheme().equals("http") && !kind.equals(ServerKind.WALLET_LISTENER);
+        return selector == null || showsApiToken
+                ? Proxy.NO_PROXY
+                : selector.select(uri).stream().findFirst().orElse(Proxy.NO_PROXY);
+    }
+
+    private static String through(Proxy proxy) {
+        return proxy.address() instanceof InetSocketAddress at
+                ? " (asked through the JVM's proxy " + at.getHostString() + ":" + at.getPort() + ")"
+                : "";
+    }
+
+    private URI uri(String target) throws IOException {
         try {
             URI uri = new URI(base + target);
             if (("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))
                     && uri.getHost() != null
                     && uri.getPort() <= Character.MAX_VALUE) {
-                return uri.toURL();
+                return uri;
             }
             throw new URISyntaxException(base, "not an HTTP URL");
         } catch (URISyntaxException e) {

@@ -13,6 +13,10 @@ public record ServerKind(String noun, String hint, String token) {
             "is it running? 'kindling peer' prints where its API is",
             "the content of api.token in the peer's data directory");
 
+    /** The public listener of a peer. */
+    public static final ServerKind WALLET_LISTENER = new ServerKind(
+            "peer", "is it running, and does it serve wallets?", "the one that the sign-in has returned");
+
     /** The operator API of a tracker. */
     public static final ServerKind TRACKER = new ServerKind(
             "tracker",

@@ -95,7 +95,7 @@ final class PublicPeers {
         if (known != null) {
             return known;
         }
-        PeerClient peer = PeerClient.of(url.text());
+        PeerClient peer = PeerClient.ofWalletListener(url.text(), "");
         String challenge = peer.call(SessionRoutes.CHALLENGE.at()).challenge();
         if (!challenge.isEmpty()) {
             Signature signature = key.sign(new SignIn(link.fingerprint(), url, challenge, account).digest());
@@ -109,7 +109,7 @@ final class PublicPeers {
                     key.publicKey(),
                     signature.bytes().hex(),
                     credential);
-            peer = PeerClient.of(
+            peer = PeerClient.ofWalletListener(
                     url.text(), peer.call(SessionRoutes.SIGN_IN.at(), request).token());
         }
         learn(peer.call(PeerRoutes.WALLETS.at()).urls());

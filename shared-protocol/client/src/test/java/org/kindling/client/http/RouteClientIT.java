@@ -11,6 +11,8 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.client.PeerClient;
 
 final class RouteClientIT {
     private static final String ACCOUNT =
@@ -60,6 +63,33 @@ final class RouteClientIT {
                 .isThrownBy(() -> client.call(PeerRoutes.STOP_MINING.at()));
 
         assertThat(requests).extracting(HttpExchange::getRequestMethod).containsExactly("POST", "DELETE");
+    }
+
+    @Test
+    void theProxyOfTheJvmCarriesReadsAndSessionsButNeverSeesTheTokenOfAnApi() throws IOException {
+        serve(exchange -> answer(exchange, 200, ACCOUNT));
+        ProxySelector before = ProxySelector.getDefault();
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            String url = "http://127.0.0.1:" + closed.getLocalPort();
+            ProxySelector.setDefault(ProxySelector.of(server.getAddress()));
+
+            PeerClient.of(url).call(PeerRoutes.ACCOUNT.at("kd1"));
+            PeerClient.ofWalletListener(url, "session").call(PeerRoutes.ACCOUNT.at("kd1"));
+            assertThatExceptionOfType(UnreachableException.class)
+                    .isThrownBy(() -> PeerClient.of(url, "secret").call(PeerRoutes.START_MINING.at()));
+
+            assertThat(requests)
+                    .extracting(request -> request.getRequestURI().toString())
+                    .containsExactly(url + "/v1/accounts/kd1", url + "/v1/accounts/kd1");
+
+            ProxySelector.setDefault(ProxySelector.of((InetSocketAddress) closed.getLocalSocketAddress()));
+            assertThatExceptionOfType(UnreachableException.class)
+                    .isThrownBy(() -> PeerClient.of(client.url()).status())
+                    .withMessageContaining("proxy 127.0.0.1:" + closed.getLocalPort());
+        } finally {
+            ProxySelector.setDefault(before);
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,7 +200,10 @@ final class CertificateAuthority {
 
     private Session session() throws OrderFailed {
         if (options.root().isEmpty()) {
-            return new Session(options.authority(), new GenericAcmeProvider());
+            Session session = new Session(options.authority(), new GenericAcmeProvider());
+            // The library would ignore the proxy of the JVM, which the client below uses.
+            session.networkSettings().setProxySelector(ProxySelector.getDefault());
+            return session;
         }
         SSLContext trust = trusting(options.root().get());
         return new Session(options.authority(), new GenericAcmeProvider() {

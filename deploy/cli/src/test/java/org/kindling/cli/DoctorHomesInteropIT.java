@@ -3,6 +3,8 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +52,72 @@ final class DoctorHomesInteropIT {
                             && problems(status).isEmpty());
             assertThat(doctor(2).out()).contains("outbound only").doesNotContain("depends on", "forward");
         }
+    }
+
+    @Test
+    void followingTheAdviceMendsAnNginxThatDropsWebSockets(@TempDir Path directory) throws Exception {
+        try (Homes homes = new Homes(directory)) {
+            Machine host = homes.host();
+            Kindling tracker =
+                    host.start("tracker", "--listen", "127.0.0.1:7070", "--trusted-proxy", "127.0.0.1", "--json");
+            host.ask("network", "create", "club", "--out", "club", "--json");
+            tracker.ready();
+            members.add(homes.home(Router.RANDOM_PORTS));
+            Process nginx = nginx(host, directory, "");
+            try {
+                members.get(0)
+                        .machine()
+                        .start(
+                                "peer",
+                                "--network",
+                                "club",
+                                "--data",
+                                data(0),
+                                "--tracker",
+                                "http://" + host.address(),
+                                "--listen",
+                                "0.0.0.0:0");
+                await(
+                        0,
+                        "has announced, and lacks an introducer",
+                        status -> problems(status).contains("no-introducer")
+                                && status.path("discovery")
+                                        .path("sources")
+                                        .toString()
+                                        .contains("WebSockets"));
+
+                Kindling.Said doctor = doctor(0);
+                assertThat(doctor.exitCode()).isOne();
+                assertThat(doctor.out()).containsPattern("tracker +\\S+ +fails .*drops WebSockets");
+                Matcher advice = Pattern.compile("proxy_http_version .*;").matcher(doctor.out());
+                assertThat(advice.find()).as("directives in: %s", doctor.out()).isTrue();
+                nginx.destroyForcibly().waitFor();
+                nginx = nginx(host, directory, advice.group());
+
+                await(
+                        0,
+                        "has an introducer",
+                        status -> !status.at("/discovery/reachability/introducers")
+                                .isEmpty());
+                assertThat(doctor(0).out()).doesNotContain("WebSockets");
+            } finally {
+                nginx.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private static Process nginx(Machine host, Path directory, String directives) throws IOException {
+        Path configuration = Files.writeString(
+                directory.resolve("nginx.conf"),
+                "daemon off; master_process off; pid nginx.pid; events {} http { access_log off; server { listen 80;"
+                        + " location / { proxy_pass http://127.0.0.1:7070;"
+                        + " proxy_set_header X-Forwarded-For $remote_addr; " + directives + " } } }");
+        List<String> command = new ArrayList<>(host.on());
+        command.addAll(
+                List.of("/usr/sbin/nginx", "-e", "stderr", "-p", directory.toString(), "-c", configuration.toString()));
+        return new ProcessBuilder(command)
+                .redirectError(directory.resolve("nginx.log").toFile())
+                .start();
     }
 
     private void startClub(Homes homes) throws Exception {

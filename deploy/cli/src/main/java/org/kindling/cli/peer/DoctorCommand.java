@@ -13,6 +13,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.OwnPort;
 import org.kindling.cli.support.Printer;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
@@ -108,7 +109,8 @@ public final class DoctorCommand implements Runnable {
                 peer.read(PeerRoutes.FINALITY),
                 peer.query(DoctorCommand::isReady),
                 CutPeers.members(status.value(), peer.client()),
-                peer.query(client -> client.find(PeerRoutes.WALLETS.at())));
+                peer.query(client -> client.find(PeerRoutes.WALLETS.at())),
+                OwnPort::accepts);
     }
 
     private static boolean isReady(PeerClient client) throws IOException {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.api.chain.FinalityAnswer;
 import org.kindling.api.chain.FinalitySummary;
@@ -37,17 +38,20 @@ final class PeerCheck {
      * @param isReady whether {@code /readyz} says so
      * @param members for the names of cut peers
      * @param wallets empty for a release without them
+     * @param accepts tests an endpoint that the peer advertises
      */
     static DoctorReport of(
             Answer<StatusAnswer> answer,
             FinalityAnswer finality,
             boolean isReady,
             List<MemberAnswer> members,
-            Optional<WalletsAnswer> wallets) {
+            Optional<WalletsAnswer> wallets,
+            Predicate<String> accepts) {
         StatusAnswer status = answer.value();
         List<Way> ways = status.discovery().sources().stream()
                 .map(source ->
                         new Way(source.kind(), source.name(), source.standing(), source.state(), source.nextTry()))
+                .map(way -> tested(way, status, accepts))
                 .toList();
         Remedies remedies = Remedies.of(ways, failures(status.discovery()));
         List<Complaint> complaints = complaints(status, finality, isReady, remedies, Steps.of(status, members));
@@ -71,6 +75,34 @@ final class PeerCheck {
                 status.discovery().reachability().map(answer::part),
                 listener);
         return new DoctorReport(lines, ways, complaints, figures);
+    }
+
+    /**
+     * A peer that has dialled all others gets no call, however open its port is; so does one in a small local network.
+     * Its port is then tested from here.
+     */
+    private static Way tested(Way way, StatusAnswer status, Predicate<String> accepts) {
+        boolean isLocal = status.discovery()
+                .reachability()
+                .filter(own -> own.kind() == ReachabilityAnswer.Kind.LOCAL)
+                .isPresent();
+        if (!way.kind().equals("reachability")
+                || way.standing() != DiscoveryAnswer.Status.FAILS
+                || hasVerdictOnRouter(status)
+                || !(isLocal
+                        || status.links() >= status.discovery().independence().peers() - 1)) {
+            return way;
+        }
+        return status.endpoints().stream()
+                .filter(accepts)
+                .findFirst()
+                .map(endpoint -> new Way(
+                        way.kind(),
+                        way.name(),
+                        DiscoveryAnswer.Status.WAITING,
+                        "no peer has had to dial this one; " + endpoint + " accepts a connection from this machine",
+                        way.nextTry()))
+                .orElse(way);
     }
 
     private static List<String> lines(StatusAnswer status, FinalityAnswer finality, List<MemberAnswer> members) {

@@ -2,6 +2,11 @@ package org.kindling.cli.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +18,7 @@ import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.SampleJson;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
+import org.kindling.cli.support.OwnPort;
 import org.kindling.peer.shell.diagnosis.NatProblem;
 
 /** What the doctor says of a peer, by what the peer says of itself. */
@@ -241,6 +247,26 @@ class PeerCheckTest {
     }
 
     @Test
+    void aPeerThatNoneHadToDialIsCalledUnreachableOnlyIfItsPortIsClosed() throws IOException {
+        String uncalled = "{'links':4,'storage':'fine','endpoints':['127.0.0.1:%d'],'discovery':{'known':4,"
+                + "'sources':[{'kind':'reachability','standing':'fails'}],'independence':{'peers':5}}}";
+        try (ServerSocket open = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+                Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            String reachable = uncalled.replace("%d", String.valueOf(open.getLocalPort()));
+
+            assertThat(check(reachable, true).complaints()).isEmpty();
+            for (String doubtful : List.of(
+                    uncalled.replace("%d", String.valueOf(closed.getLocalPort())),
+                    reachable.replace("'peers':5", "'peers':50"))) {
+                assertThat(check(doubtful, true).complaints())
+                        .extracting(Complaint::reason)
+                        .containsExactly(Reason.NOT_REACHABLE);
+            }
+        }
+    }
+
+    @Test
     void theCentreOfAStarIsNamedAndNoSurvivalIsClaimed() {
         String anna = "a1".repeat(20);
         String star = atHome("'problems':[{'reason':'depends-on-one-peer'}]")
@@ -255,7 +281,8 @@ class PeerCheckTest {
                 SampleJson.answer("{}", FinalityAnswer.class).value(),
                 true,
                 List.of(member),
-                Optional.empty());
+                Optional.empty(),
+                OwnPort::accepts);
 
         assertThat(report.lines())
                 .contains("depends on        Anna (a1a1a1a1), peer b2b2b2b2, this peer (00000000)")
@@ -304,6 +331,7 @@ class PeerCheckTest {
                 SampleJson.answer(finality, FinalityAnswer.class).value(),
                 isReady,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                OwnPort::accepts);
     }
 }

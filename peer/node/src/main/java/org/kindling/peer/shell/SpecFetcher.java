@@ -22,6 +22,7 @@ import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.shell.diagnosis.NatDiagnosis;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.NetLimits;
 import org.kindling.peer.shell.net.Transport;
@@ -68,6 +69,10 @@ public final class SpecFetcher {
     private static final long RECORD_MILLIS = 60_000;
     private static final long PUNCH_AFTER_MILLIS = 1_000;
     private static final long LAN_PAUSE_MILLIS = 500;
+
+    /** A member tells a stranger no reason, and must not be taken for unreachable. */
+    private static final String NOT_ADMITTED =
+            "it runs, but closed the connection, as it does for an invitation that is no longer valid";
 
     private static final Set<ConnectionFailure.Reason> UNANSWERED = EnumSet.of(
             ConnectionFailure.Reason.TIMEOUT, ConnectionFailure.Reason.REFUSED, ConnectionFailure.Reason.UNREACHABLE);
@@ -263,6 +268,11 @@ public final class SpecFetcher {
         }
 
         @Override
+        public void upgradeLost(String tracker) {
+            failures.put(TrackerUrl.withoutKey(tracker), "it " + NatDiagnosis.UPGRADE_LOST);
+        }
+
+        @Override
         public void exhausted() {
             isIntroducing = false;
             dialMore();
@@ -395,7 +405,7 @@ public final class SpecFetcher {
             } else if (event instanceof Event.DialFailed failed) {
                 ended(failed.link(), failed.reason());
             } else if (event instanceof Event.Disconnected closed) {
-                ended(closed.link(), closed.reason());
+                ended(closed.link(), capsule.secret().isPresent() ? NOT_ADMITTED : closed.reason());
             } else if (event instanceof Event.DecodeFailed undecodable) {
                 close(undecodable.link(), undecodable.fault().text());
             }

@@ -22,6 +22,14 @@ import org.kindling.protocol.identity.NodeId;
  * fail, and members switch their machines off.
  */
 public final class NatDiagnosis {
+    /** Said of a tracker. */
+    public static final String UPGRADE_LOST =
+            "answers, but introduces no peers behind routers: its reverse proxy drops WebSockets";
+
+    private static final String PASS_UPGRADE = "let the proxy pass WebSockets at /v1/signalling; for nginx, add this"
+            + " beside proxy_pass and reload it: proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade;"
+            + " proxy_set_header Connection $http_connection;";
+
     /** With so many links, the loss of one is harmless. */
     private static final int LINKS_ENOUGH = 2;
 
@@ -70,6 +78,15 @@ public final class NatDiagnosis {
     }
 
     private Optional<NatProblem> missingLinks() {
+        if (lacksUpgrade()) {
+            List<String> trackers = reachability.withoutUpgrade().stream()
+                    .map(TrackerUrl::withoutKey)
+                    .toList();
+            return Optional.of(new NatProblem(
+                    Reason.NO_INTRODUCER,
+                    "the tracker " + String.join(", ", trackers) + " " + UPGRADE_LOST,
+                    situation.isHidden() ? waysIn(Stream.of(PASS_UPGRADE)) : List.of(PASS_UPGRADE)));
+        }
         if (!situation.isHidden()) {
             return Optional.empty();
         }
@@ -86,6 +103,14 @@ public final class NatDiagnosis {
             return Optional.empty();
         }
         return Optional.of(reachability.isPunching() ? noIntroducer() : notPunching());
+    }
+
+    /** Needs no failed dial: the first member of a club knows no other, and none can reach it. */
+    private boolean lacksUpgrade() {
+        return !reachability.withoutUpgrade().isEmpty()
+                && reachability.introducers().isEmpty()
+                && situation.internetLinks().isEmpty()
+                && (situation.isHidden() || situation.links().isEmpty());
     }
 
     private Optional<NatProblem> blocked(int tries) {
@@ -187,7 +212,8 @@ public final class NatDiagnosis {
     }
 
     private String behind() {
-        return "this peer is behind " + situation.obstacle();
+        boolean isCertain = situation.lanAddress().isPresent() || situation.isTested();
+        return "this peer " + (isCertain ? "is" : "may be") + " behind " + situation.obstacle();
     }
 
     private static String names(List<PeerView.Source> trackers) {

@@ -103,12 +103,23 @@ public record NatSituation(
             case PUBLIC -> "public: others can dial it" + at;
             case MAPPED -> "mapped" + byProtocol() + ": others can dial it" + at;
             case PUNCHED -> "punched: it is behind " + obstacle() + ", and links to others by hole punching";
-            case OUTBOUND_ONLY ->
-                "outbound only: "
-                        + (reachability.port() == 0
-                                ? "it accepts no connections from other machines"
-                                : "it is behind " + obstacle() + ", so others cannot dial it");
+            case OUTBOUND_ONLY -> outboundOnly(at);
         };
+    }
+
+    private String outboundOnly(String at) {
+        if (reachability.port() == 0) {
+            return "outbound only: it accepts no connections from other machines";
+        }
+        return isTested()
+                ? "outbound only: it is behind " + obstacle() + ", so others cannot dial it"
+                : "outbound only so far: " + (lanAddress.isPresent() ? "it is behind " + obstacle() + ", and " : "")
+                        + "no tracker or peer is there to test whether others can dial it" + at;
+    }
+
+    /** Whether a tracker or neighbour could have called back. Without one, an open port looks like a closed one. */
+    boolean isTested() {
+        return !reachability.introducers().isEmpty() || !internetLinks().isEmpty();
     }
 
     /** What keeps others from dialling a hidden peer. */

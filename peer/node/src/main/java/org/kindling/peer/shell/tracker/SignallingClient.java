@@ -58,7 +58,11 @@ public final class SignallingClient {
                 .onFailure(failure -> port.whenReleased(() -> {
                     if (sockets.remove(channel, socket)) {
                         boolean isUnsupported = failure instanceof SignallingSocket.Unsupported;
-                        tell(new Event.SignallingClosed(channel, ConnectionFailureText.of(failure), isUnsupported));
+                        tell(new Event.SignallingClosed(
+                                channel,
+                                ConnectionFailureText.of(failure),
+                                isUnsupported,
+                                failure instanceof SignallingSocket.UpgradeLost));
                     }
                 }));
         try {

@@ -60,11 +60,20 @@ final class SignallingSocket extends SimpleChannelInboundHandler<WebSocketFrame>
     private boolean isUpgraded;
 
     /** Another try soon is useless. */
-    static final class Unsupported extends IOException {
+    static class Unsupported extends IOException {
         private static final long serialVersionUID = 1L;
 
         Unsupported(String reason) {
             super(reason);
+        }
+    }
+
+    /** The tracker asks for the upgrade that this peer has sent. */
+    static final class UpgradeLost extends Unsupported {
+        private static final long serialVersionUID = 1L;
+
+        UpgradeLost() {
+            super("its reverse proxy drops WebSockets (HTTP status 426)");
         }
     }
 
@@ -186,7 +195,9 @@ final class SignallingSocket extends SimpleChannelInboundHandler<WebSocketFrame>
             if (message instanceof HttpResponse response) {
                 HttpResponseStatus status = response.status();
                 isUpgraded = status.code() == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
-                if (!isUpgraded) {
+                if (status.equals(HttpResponseStatus.UPGRADE_REQUIRED)) {
+                    end(new UpgradeLost());
+                } else if (!isUpgraded) {
                     end(
                             isTemporary(status)
                                     ? new IOException("the tracker answered with HTTP status " + status.code())

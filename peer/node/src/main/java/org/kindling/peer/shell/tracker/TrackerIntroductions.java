@@ -64,6 +64,9 @@ public final class TrackerIntroductions {
         /** A node has the same public address as this machine. */
         void sharesRouter();
 
+        /** The proxy of this tracker drops WebSockets. */
+        void upgradeLost(String tracker);
+
         /** Every node has had its offers, or no tracker passes any on. Called once. */
         void exhausted();
     }
@@ -198,6 +201,9 @@ public final class TrackerIntroductions {
     private void handle(Event event) {
         if (event instanceof Event.SignallingClosed closed) {
             ways.remove(closed.channel());
+            if (closed.isUpgradeLost()) {
+                listener.upgradeLost(closed.channel().tracker());
+            }
         } else if (event instanceof Event.SignalReceived received) {
             received(received.channel(), Objects.requireNonNull(ways.get(received.channel())), received.signal());
         }

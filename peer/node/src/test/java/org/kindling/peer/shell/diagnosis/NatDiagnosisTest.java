@@ -41,6 +41,7 @@ final class NatDiagnosisTest {
     private Optional<PortMapping> mapping = Optional.empty();
     private List<String> introducers = List.of(TRACKER);
     private List<PeerView.Source> trackers = List.of(tracker(TRACKER, Standing.WORKS));
+    private List<String> withoutUpgrade = List.of();
     private List<NodeId> cutPeers = List.of();
 
     @Test
@@ -48,6 +49,26 @@ final class NatDiagnosisTest {
         fails(Cause.BLOCKED, 1);
 
         assertThat(only(Reason.BEHIND_NAT)).contains("router (NAT)", FORWARD, "--map-port", "kindling host");
+    }
+
+    @Test
+    void aProxyThatDropsWebSocketsIsNamedWhileThePeerHasNoOtherWay() {
+        introducers = List.of();
+        withoutUpgrade = List.of(TRACKER);
+        assertThat(only(Reason.NO_INTRODUCER)).contains(TRACKER, "drops WebSockets", "proxy_set_header Upgrade");
+
+        link(LinkOrigin.DIALLED, "198.51.100.2");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aPeerThatNothingHasTestedIsNotCalledUnreachable() {
+        lanAddress = Optional.empty();
+        assertThat(situation().words()).contains("others cannot dial it");
+
+        introducers = List.of();
+        assertThat(situation().words()).contains("to test whether").doesNotContain("cannot", "firewall");
+        assertThat(only(Reason.NO_INTRODUCER)).startsWith("this peer may be behind a firewall");
     }
 
     @Test
@@ -227,7 +248,15 @@ final class NatDiagnosisTest {
 
     private NatSituation situation() {
         Reachability reachability = new Reachability(
-                kind, port, isPunching, observed, Reachability.Ports.KEPT, mapping, introducers, unlinked, List.of());
+                kind,
+                port,
+                isPunching,
+                observed,
+                Reachability.Ports.KEPT,
+                mapping,
+                introducers,
+                unlinked,
+                withoutUpgrade);
         return new NatSituation(
                 reachability,
                 lanAddress,

@@ -103,6 +103,7 @@ final class SignallingClientIT {
 
         assertThat(closed.reason()).contains("HTTP status " + status);
         assertThat(closed.isUnsupported()).isEqualTo(isUnsupported);
+        assertThat(closed.isUpgradeLost()).isEqualTo(status == 426);
     }
 
     @ParameterizedTest

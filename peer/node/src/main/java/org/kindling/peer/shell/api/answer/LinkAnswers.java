@@ -12,6 +12,8 @@ import org.kindling.api.link.KnownPeersAnswer;
 import org.kindling.api.link.PeersAnswer;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.nat.LinkOrigin;
+import org.kindling.peer.boundary.nat.Reachability;
+import org.kindling.peer.shell.diagnosis.NatDiagnosis;
 import org.kindling.peer.shell.diagnosis.NatSituation;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.protocol.Fault;
@@ -70,9 +72,10 @@ public final class LinkAnswers {
     public static DiscoveryAnswer discovery(PeerView view, Map<String, ConnectionFailure> failures) {
         PeerView.Neighbourhood discovery = view.neighbourhood();
         PeerView.Independence independence = view.independence();
+        NatSituation situation = NatSituation.of(view, discovery, independence.cutPeers());
         return new DiscoveryAnswer(
                 discovery.sources().stream()
-                        .map(source -> source(source, failures))
+                        .map(source -> source(source, situation.reachability(), failures))
                         .toList(),
                 discovery.refusals().stream()
                         .map(refusal -> failedDial(refusal, failures))
@@ -84,7 +87,7 @@ public final class LinkAnswers {
                 discovery.trackerCallsNeeded(),
                 Times.ifSet(discovery.trackerNeededMillis()),
                 independence(independence),
-                Optional.of(ReachabilityAnswers.of(NatSituation.of(view, discovery, independence.cutPeers()))));
+                Optional.of(ReachabilityAnswers.of(situation)));
     }
 
     private static DiscoveryAnswer.Independence independence(PeerView.Independence independence) {
@@ -98,9 +101,14 @@ public final class LinkAnswers {
                 Optional.of(independence.cutPeers()));
     }
 
-    private static DiscoveryAnswer.Source source(PeerView.Source source, Map<String, ConnectionFailure> failures) {
+    private static DiscoveryAnswer.Source source(
+            PeerView.Source source, Reachability own, Map<String, ConnectionFailure> failures) {
+        boolean isUpgradeLost = source.standing() == PeerView.Standing.WORKS
+                && own.withoutUpgrade().stream()
+                        .map(TrackerUrl::withoutKey)
+                        .anyMatch(TrackerUrl.withoutKey(source.name())::equals);
         DiscoveryAnswer.Status status = switch (source.standing()) {
-            case WORKS -> DiscoveryAnswer.Status.WORKS;
+            case WORKS -> isUpgradeLost ? DiscoveryAnswer.Status.FAILS : DiscoveryAnswer.Status.WORKS;
             case WAITING -> DiscoveryAnswer.Status.WAITING;
             case FAILS -> DiscoveryAnswer.Status.FAILS;
             case SUSPECT -> DiscoveryAnswer.Status.SUSPECT;
@@ -110,11 +118,11 @@ public final class LinkAnswers {
                 source.kind(),
                 TrackerUrl.withoutKey(source.name()),
                 status,
-                source.state(),
+                isUpgradeLost ? NatDiagnosis.UPGRADE_LOST : source.state(),
                 source.fault().map(fault -> Slug.of(fault.kind())),
                 source.fault().map(fault -> fault.refusal()).filter(refusal -> !refusal.isEmpty()),
                 source.cause().map(Slug::of),
-                status == DiscoveryAnswer.Status.WORKS ? Optional.empty() : connectError(source.name(), failures),
+                source.standing() == PeerView.Standing.WORKS ? Optional.empty() : connectError(source.name(), failures),
                 Times.ifSet(source.nextTryMillis()));
     }
 

@@ -141,6 +141,24 @@ for (const aheadMillis of [600_000, -600_000]) {
   });
 }
 
+test('without a history, only a payment that may have a twin waits', async context => {
+  const network = new Network(context);
+  const [phone, laptop] = [device(network), device(network)];
+  phone.outbox.add(payment('unsure'), undefined, undefined, 0);
+  laptop.outbox.add(payment('rent'));
+  await settle(network, laptop);
+  phone.outbox.add(payment('sure'), undefined, undefined, 1);
+  network.produce({millis: RESEND_MILLIS});
+  network.faultOf = () => 'no-history';
+
+  await assert.rejects(phone.outbox.flush(), {code: 'history-missing'});
+  network.produce();
+
+  assert.deepEqual(made(network), ['rent', 'sure']);
+  await settle(network, phone);
+  assert.deepEqual([made(network), phone.read()], [['rent', 'sure', 'unsure'], []]);
+});
+
 test('a transaction that was signed elsewhere is never signed again', async context => {
   const network = new Network(context);
   const phone = device(network);

@@ -61,7 +61,7 @@ for (const seed of seeds(6, 200)) {
   });
 }
 
-test('a copied payment is not taken for an equal one that was final before it was ordered', async context => {
+test('a copied payment is not taken for an earlier, equal one, also by a phone that is behind', async context => {
   const network = new Network(context);
   const laptop = device(network);
   laptop.outbox.add(payment('coffee'));
@@ -69,7 +69,9 @@ test('a copied payment is not taken for an equal one that was final before it wa
   network.produce({millis: RESEND_MILLIS});
   network.produce({millis: RESEND_MILLIS});
   const offline = device(network);
+  network.pass(-300_000);
   offline.outbox.add(payment('coffee'));
+  network.pass(300_000);
   const moved = device(
     network,
     pinned(offline.read(), () => 0)

@@ -4,7 +4,8 @@ import {Ledger} from './ledger.js';
 
 /** @typedef {Record<string, any>} Message */
 /**
- * @typedef {'down' | 'lost-answer' | 'false-refusal' | 'swallows' | 'withholds' | 'lags' | 'forges' | 'garbage'} Fault
+ * @typedef {'down' | 'lost-answer' | 'false-refusal' | 'swallows' | 'withholds' | 'lags' | 'forges' | 'garbage'
+ *     | 'no-history'} Fault
  *     after `lost-answer` and `false-refusal`, a submitted transaction can take effect at any later time
  */
 
@@ -58,6 +59,7 @@ export class Network {
     if (url.pathname === '/v1/session') return Response.json({challenge: ''});
     if (url.pathname === '/v1/wallets') return Response.json({urls: URLS});
     const fault = await this.faultOf(url);
+    if (fault === 'no-history' && url.pathname.endsWith('/history')) return refusal('history-missing', 503);
     if (fault === 'down') throw new TypeError('fetch failed');
     if (fault === 'garbage') return new Response('<h1>Welcome to the hotel</h1>');
     const answer = this.#answer(url, options, fault);

@@ -25,7 +25,7 @@ import {pause, unlessAborted, within} from './waiting.js';
 export const ACCOUNTS_MAX = 63;
 export const TRANSACTIONS_MAX = 32;
 const PATIENCE_MILLIS = 30_000;
-const VALID_MILLIS = 7 * 86_400_000;
+export const VALID_MILLIS = 7 * 86_400_000;
 const CLOCK_ERROR_MILLIS = 120_000;
 const LAG_CHECKPOINTS = 16;
 const COMPARISON_MILLIS = 60_000;

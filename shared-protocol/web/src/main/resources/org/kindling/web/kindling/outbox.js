@@ -25,6 +25,7 @@ import {isRefusal} from './peers.js';
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
+ * @property {number} [sharedExpiry] with which all its copies sign, so that they know their payment from an equal one
  * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
  * @property {number} [seenNonce] the final nonce of the account, as this device knew it when the entry was added
  * @property {string[]} [counted] the ids of final, equal transactions that other entries account for
@@ -153,12 +154,20 @@ export class Outbox {
    * @param {OnFinal} [onFinal] awaited before the removal, so a crash or a second outbox can repeat the call
    */
   async flush(onFinal) {
+    /** A peer without the whole history cannot look for a twin, but takes the other payments. @type {unknown} */
+    let postponed;
     for (const {ticket} of this.#store.read()) {
       const entry = this.#find(ticket);
       if (entry?.id && !isSettled(entry)) await this.#follow(entry, onFinal);
       const next = this.#find(ticket);
-      if (next && !next.id && isOpen(next)) await this.#sign(next);
+      try {
+        if (next && !next.id && isOpen(next)) await this.#sign(next);
+      } catch (error) {
+        if (!(error instanceof KindlingError && error.code === 'history-missing')) throw error;
+        postponed = error;
+      }
     }
+    if (postponed) throw postponed;
   }
 
   /** @type {(entry: Entry, onFinal?: OnFinal) => Promise<void>} */
@@ -172,7 +181,10 @@ export class Outbox {
     const final = proven.transactions[0] ?? (isUsed && proven.isFinal ? await this.#finalWithNonce(body) : undefined);
     const isSame = final && hasPayloadOf(entry, final.body);
     // The nonce of a copy may be out of date, and then belongs to an earlier, equal payment.
-    const isEarlier = final && entry.isCopied && final.timeMillis < entry.timeMillis;
+    const isEarlier =
+      final &&
+      entry.isCopied &&
+      (body.expiry === entry.sharedExpiry ? final.body.expiry !== body.expiry : final.timeMillis < entry.timeMillis);
     if (final && (final.id === entry.id || (isSame && entry.sharedNonce !== undefined && !isEarlier))) {
       await onFinal?.(final);
       await this.#replace(entry, () => undefined, final);
@@ -202,9 +214,10 @@ export class Outbox {
     const address = this.#client.addressText(addressOf(sender));
     const query = new URLSearchParams({kind: 'transaction', count: String(TRANSACTIONS_MAX)});
     for (let pages = 0; pages < HISTORY_PAGES_MAX; pages++) {
-      /** @type {{lines: {id: string}[], next?: string}} */
+      /** @type {{lines: {id: string, from?: string}[], next?: string}} */
       const page = await this.#client.ask(peer => peer.json(`/v1/accounts/${address}/history?${query}`));
-      const ids = page.lines.slice(0, TRANSACTIONS_MAX).map(line => line.id);
+      const own = page.lines.filter(line => (line.from ?? address) === address);
+      const ids = own.slice(0, TRANSACTIONS_MAX).map(line => line.id);
       const sent = (await this.#client.transactions(ids)).filter(each => equal(each.body.sender, sender));
       yield* sent.sort((a, b) => b.body.nonce - a.body.nonce);
       if (!page.next) return;
@@ -228,15 +241,13 @@ export class Outbox {
     const {seenNonce, timeMillis} = entry;
     for await (const sent of this.#sentBy(fromHex(entry.sender))) {
       if (seenNonce === undefined ? sent.timeMillis < timeMillis : sent.body.nonce < seenNonce) return;
-      if (!hasPayloadOf(entry, sent.body)) continue;
-      await this.#replace(
-        entry,
-        (now, entries) =>
-          now.counted?.includes(sent.id) || entries.some(other => other.id === sent.id)
-            ? now
-            : failed(now, 'sent-elsewhere'),
-        sent
-      );
+      /** @type {(now: Entry, entries: Entry[]) => Entry | undefined} */
+      const unlessCounted = (now, entries) =>
+        now.counted?.includes(sent.id) || entries.some(other => other.id === sent.id)
+          ? now
+          : failed(now, 'sent-elsewhere');
+      if (hasPayloadOf(entry, sent.body)) await this.#replace(entry, unlessCounted, sent);
+      if (sent.body.nonce === (seenNonce ?? 0)) return;
     }
   }
 
@@ -258,6 +269,7 @@ export class Outbox {
     const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer && entry.sharedNonce === undefined;
     if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));
+    if (entry.sharedExpiry && body.expiry >= TIME_MIN) body.expiry = entry.sharedExpiry;
     /** @type {(now: Entry, entries: Entry[]) => number} */
     const nonceFor = (now, entries) => {
       const taken = [...before, ...signedOnes(entries)].map(nonceOf);

@@ -1,5 +1,6 @@
 // The code with which a wallet moves, and the rules by which its copies make a payment once; see docs/decisions/0037.
 import {base64Url, concat, equal, tagged, utf8} from '../kindling/bytes.js';
+import {VALID_MILLIS} from '../kindling/client.js';
 import {fromBase64, isOpen, transactionOf} from '../kindling/index.js';
 import {candidates} from '../kindling/mail.js';
 import {t} from './language.js';
@@ -39,7 +40,7 @@ export function pinned(outbox, finalNonce) {
     let nonce = finalNonce(entry.sender);
     while (taken.includes(`${entry.sender} ${nonce}`)) nonce++;
     taken.push(`${entry.sender} ${nonce}`);
-    return {...entry, sharedNonce: nonce};
+    return {...entry, sharedNonce: nonce, sharedExpiry: Date.now() + VALID_MILLIS};
   };
   return keptPinned(outbox.map(entry => (isLive(entry) ? {...withNonce(entry), isCopied: true} : entry)));
 }

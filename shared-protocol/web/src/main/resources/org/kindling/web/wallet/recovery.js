@@ -1,5 +1,5 @@
 // Recovery by the administrators, and signing for another account.
-import {accountIn, addressOf, entries, fromHex, hex, recipient} from '../kindling/index.js';
+import {ROLES, accountIn, addressOf, entries, fromHex, hex, recipient} from '../kindling/index.js';
 import {VERBATIM, button, choice, confirmation, facts, field, form, h, p} from './dom.js';
 import {t, when} from './language.js';
 import {signAndPassOn} from './pay.js';
@@ -62,6 +62,7 @@ export async function recoveryScreen(wallet) {
 /** @type {(wallet: Wallet, onSwitch: () => void) => Screen} */
 export function accountScreen(wallet, onSwitch) {
   const input = h('input', {...VERBATIM, required: ''});
+  const hasOwnAccount = !wallet.client.charter.rules.membership || wallet.stored.proven?.role !== ROLES.none;
   /** @param {string | undefined} account */
   const use = async account => {
     await storage.update(wallet.fingerprint, stored => stored && {...stored, account, proven: undefined, history: []});
@@ -82,7 +83,7 @@ export function accountScreen(wallet, onSwitch) {
   return {
     title: t('otherAccount'),
     content: [
-      wallet.stored.account && button(t('ownAccount'), () => use(undefined)),
+      wallet.stored.account && hasOwnAccount && button(t('ownAccount'), () => use(undefined)),
       p(t('otherAccountHow')),
       form(t('open'), find, field(t('accountName'), input)),
       shared(hex(wallet.key.publicKey), t('yourKey'))

@@ -6,7 +6,9 @@ import {t} from './language.js';
 export const CODES = {
   unreachable: 'unreachable',
   stale: 'stale no-final-state no-certificate',
-  busy: 'busy too-fast too-slow too-many-connections too-many-readers too-many-unsettled mempool-full undecided',
+  busy:
+    'busy too-fast too-slow too-many-requests too-many-connections too-many-readers too-many-unsettled ' +
+    'mempool-full undecided',
   catchingUp: 'syncing indexing history-missing incomplete ledger-behind inheritance-open',
   outOfOrder: 'stopped paused isolated storage-failed block-damaged our-mistake untrusted-proxy session challenge',
   misdirected: 'misdirected',

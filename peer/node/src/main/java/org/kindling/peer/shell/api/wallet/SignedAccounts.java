@@ -5,12 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.membership.MemberRole;
 
 /**
  * Finds the account of a wallet that has only its words, after a change of keys. Strangers can ask, so the members are
@@ -25,16 +27,25 @@ final class SignedAccounts {
         this.peer = peer;
     }
 
-    /** The first key of a member's account for which this key signs; one that it signs for alone comes first. */
+    /** The first key of a member's account for which this key signs; a treasury and shared ones come last. */
     Future<Optional<PublicKey>> signedBy(PublicKey signer) {
         return peer.ask(view -> view.head().block())
                 .compose(this::membersAt)
                 .compose(keys -> peer.ask(view -> keys.stream()
                         .filter(account -> ReadAccess.fault(view, account, signer, Optional.empty())
                                 .isEmpty())
-                        .min(Comparator.comparingInt(account -> view.keys(Address.of(account))
-                                .map(status -> status.keys().signers().keys().size())
-                                .orElse(1)))));
+                        .min(Comparator.<PublicKey, Boolean>comparing(account -> isAdmin(view, account))
+                                .thenComparingInt(account -> view.keys(Address.of(account))
+                                        .map(status ->
+                                                status.keys().signers().keys().size())
+                                        .orElse(1)))));
+    }
+
+    private static boolean isAdmin(PeerView view, PublicKey account) {
+        return view.memberKey(account)
+                .role()
+                .filter(role -> role.includes(MemberRole.ADMIN))
+                .isPresent();
     }
 
     /** None while the peer cannot list them. */

@@ -67,7 +67,9 @@ final class Tour implements AutoCloseable {
         tracker();
         validator.kill();
         files();
+        RareTour rare = new RareTour(see, this::start);
         club.finish();
+        rare.take();
     }
 
     private Kindling start(String line) throws IOException {

@@ -11,7 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.key.KeptKey;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
@@ -118,6 +120,15 @@ final class InitIT {
                     .isEqualTo(Kindling.ask(directory, "version", "--json").path("build"));
             founder.interrupt();
         }
+        Files.writeString(directory.resolve("passphrase"), "four long random words");
+        String change = "wallet passphrase club/validator-1.wallet ";
+        assertThat(Kindling.run(directory, (change + "--new-passphrase-file passphrase").split(" ", -1))
+                        .exitCode())
+                .isZero();
+        assertThat(WalletFile.isEncrypted(
+                        new KeptKey(directory.resolve("me")).find().orElseThrow()))
+                .isTrue();
+        Kindling.run(directory, (change + "--remove --passphrase-file passphrase").split(" ", -1));
         Files.move(directory.resolve("club"), directory.resolve("safe"));
         assertThat(new ProcessBuilder("cp", "-a", "me", "old")
                         .directory(directory.toFile())
@@ -125,11 +136,14 @@ final class InitIT {
                         .waitFor())
                 .isZero();
 
+        String[] fromSafe = "peer --data old --validator safe/validator-1.wallet".split(" ", -1);
         try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
             peer.ready();
             ask("wallet send safe/founder.wallet --to founder=1 --wait final");
+            assertThat(Kindling.run(directory, fromSafe).err()).contains("another peer on this machine uses the key");
             peer.interrupt();
         }
+        assertThat(Kindling.run(directory, fromSafe).err()).contains("second history");
 
         Files.move(directory.resolve("me"), directory.resolve("lost"));
         Files.move(directory.resolve("old"), directory.resolve("me"));

@@ -10,6 +10,9 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
+import org.kindling.peer.shell.Production;
+import org.kindling.peer.shell.disk.store.FirstStartMark;
+import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
 
@@ -58,6 +61,19 @@ public record KeptKey(Path data) {
                     + "' cannot be written: " + FileFailure.reason(e));
         }
         return Optional.of(copy).filter(Files::isRegularFile);
+    }
+
+    /** The copy that the peer which has last used this wallet keeps; it may have signed since. */
+    public static Optional<Path> ofLastUser(Path wallet) {
+        try {
+            return SignerFile.read(Production.signerRecordOf(wallet))
+                    .filter(record -> !FirstStartMark.isMark(record) && Files.isRegularFile(wallet))
+                    .map(record -> new KeptKey(Path.of(record.directory())).file(WalletFile.publicKey(wallet)))
+                    .filter(Files::isRegularFile)
+                    .filter(copy -> !copy.equals(wallet.toAbsolutePath().normalize()));
+        } catch (IOException reportedByTheStart) {
+            return Optional.empty();
+        }
     }
 
     /** Only an appointed key is copied: another one owns a stake. */

@@ -7,7 +7,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.WalletFile;
@@ -30,11 +31,10 @@ public final class ValidatorKey implements Closeable {
     private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
 
     private final KeyPair key;
-    private final @Nullable FileChannel channel;
+    private final List<FileChannel> channels = new ArrayList<>();
 
-    private ValidatorKey(KeyPair key, @Nullable FileChannel channel) {
+    private ValidatorKey(KeyPair key) {
         this.key = key;
-        this.channel = channel;
     }
 
     /** Reads and locks the wallet file; a file that is not writable is used without a lock. */
@@ -48,22 +48,33 @@ public final class ValidatorKey implements Closeable {
     }
 
     private static ValidatorKey locked(Path file, KeyPair key) {
-        if (!Files.isWritable(file)) {
-            return new ValidatorKey(key, null);
+        return new ValidatorKey(key).alsoLocking(List.of(file));
+    }
+
+    /** Locks these copies of the wallet, too; after a failure nothing is locked. */
+    public ValidatorKey alsoLocking(List<Path> files) {
+        try {
+            files.stream().filter(Files::isWritable).forEach(this::lock);
+            return this;
+        } catch (CommandFailed e) {
+            close();
+            throw e;
         }
+    }
+
+    private void lock(Path file) {
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-            if (isLocked(channel)) {
-                return new ValidatorKey(key, channel);
+            channels.add(channel);
+            if (!isLocked(channel)) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "another peer on this machine uses the key in '" + file
+                                + "'; stop it first, or name another key with --validator FILE");
             }
-            channel.close();
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be locked: " + FileFailure.reason(e), e);
         }
-        throw new CommandFailed(
-                ExitCode.REFUSED,
-                "another peer on this machine uses the key in '" + file
-                        + "'; stop it first, or name another key with --validator FILE");
     }
 
     private static boolean isLocked(FileChannel channel) throws IOException {
@@ -80,7 +91,7 @@ public final class ValidatorKey implements Closeable {
 
     @Override
     public void close() {
-        if (channel != null) {
+        for (FileChannel channel : channels) {
             try {
                 channel.close();
             } catch (IOException e) {

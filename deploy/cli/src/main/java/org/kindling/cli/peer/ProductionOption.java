@@ -78,7 +78,8 @@ public final class ProductionOption {
             return Optional.empty();
         }
         wallets = wallets(validator, data, command);
-        return Optional.of(ValidatorKey.open(wallets.get(0), passphrase));
+        return Optional.of(
+                ValidatorKey.open(wallets.get(0), passphrase).alsoLocking(wallets.subList(1, wallets.size())));
     }
 
     private static List<Path> wallets(Path named, Path data, CommandSpec command) {
@@ -94,7 +95,8 @@ public final class ProductionOption {
             return List.of(kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)), named);
         }
         boolean isLasting = isStored || command.commandLine().getParseResult().hasMatchedOption("--remember");
-        return Stream.concat(Stream.of(named), kept.take(named, isLasting, new Printer(command)::message).stream())
+        Optional<Path> own = kept.take(named, isLasting, new Printer(command)::message);
+        return Stream.concat(Stream.of(named), KeptKey.ofLastUser(named).or(() -> own).stream())
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package org.kindling.cli.wallet.file;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.KeptKey;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -62,6 +63,10 @@ public final class WalletPassphraseCommand implements Runnable {
             NodeKey.replace(target, key, chosen);
         } else {
             WalletFile.replace(target, key, chosen);
+            KeptKey.ofLastUser(target).ifPresent(copy -> {
+                WalletFile.replace(copy, key, chosen);
+                printer.message("the peer's copy, '" + copy + "', is changed in the same way");
+            });
         }
         printer.message("'" + target + "' is " + (isRemoved ? "not encrypted any more" : encrypted(isNodeKey)));
         if (printer.isJson()) {

@@ -12,15 +12,20 @@ import org.kindling.client.http.ProblemException;
  *
  * @param missing the peer's refusal of the complete answer; empty if this one is complete
  */
-record SoFar<A>(A value, Optional<ProblemException> missing) {
-    static <A> SoFar<A> read(PeerClient peer, ApiRoute.Target<Void, A> target) throws IOException {
+public record SoFar<A>(A value, Optional<ProblemException> missing) {
+    /** Asks for a part only after the refusal, because peers of earlier releases do not know that parameter. */
+    public static <A> SoFar<A> read(PeerClient peer, ApiRoute.Target<Void, A> target) throws IOException {
         try {
             return new SoFar<>(peer.call(target), Optional.empty());
         } catch (ProblemException refused) {
             if (!refused.code().equals("history-missing")) {
                 throw refused;
             }
-            return new SoFar<>(peer.call(target.with("partial", "true")), Optional.of(refused));
+            try {
+                return new SoFar<>(peer.call(target.with("partial", "true")), Optional.of(refused));
+            } catch (ProblemException tooOld) {
+                throw refused;
+            }
         }
     }
 

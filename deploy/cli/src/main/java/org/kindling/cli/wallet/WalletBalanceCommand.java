@@ -1,5 +1,7 @@
 package org.kindling.cli.wallet;
 
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
@@ -13,9 +15,12 @@ import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.SoFar;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
+import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import picocli.CommandLine.Command;
@@ -58,8 +63,7 @@ final class WalletBalanceCommand implements Runnable {
         Answer<AccountAnswer> account = peer.answer(PeerRoutes.ACCOUNT.at(address));
         KeysText.warning(account.value()).ifPresent(printer::message);
         // Empty in a network without validators, and for an address, whose public key is unknown.
-        Optional<StakeAnswer> stake = key.flatMap(own -> peer.query(
-                client -> client.find(PeerRoutes.STAKE.at(address, own.hex()).with("partial", "true"))));
+        Optional<StakeAnswer> stake = key.flatMap(own -> peer.query(client -> stake(client, address, own)));
         if (printer.isJson()) {
             printer.json(new Result(
                     account,
@@ -68,6 +72,18 @@ final class WalletBalanceCommand implements Runnable {
         }
         printer.line(network.amounts().text(account.value().balance()));
         stake.ifPresent(own -> explain(own, Memberships.hasMembers(network)));
+    }
+
+    private static Optional<StakeAnswer> stake(PeerClient peer, String address, PublicKey key) throws IOException {
+        try {
+            return Optional.of(
+                    SoFar.read(peer, PeerRoutes.STAKE.at(address, key.hex())).value());
+        } catch (ProblemException refused) {
+            if (refused.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
     }
 
     private void explain(StakeAnswer stake, boolean areAppointed) {

@@ -11,6 +11,7 @@ import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.SoFar;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -88,7 +89,7 @@ final class StakeTransactions {
 
     /** The wallet's stake on the validator; after a snapshot it may lack units that are leaving. */
     StakeAnswer holding() {
-        return peer.answer(stake().with("partial", "true")).value();
+        return peer.query(client -> SoFar.read(client, stake())).value();
     }
 
     /** The units that were unstaked, and not withdrawn yet. */

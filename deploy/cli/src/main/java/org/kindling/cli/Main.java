@@ -1,13 +1,11 @@
 package org.kindling.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.kindling.cli.lifecycle.Failures;
+import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
@@ -42,9 +40,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "Exit codes: 0 ok, 1 failed, 2 usage, 3 not ready or timed out, 4 refused, 5 verification failed."
         })
 public final class Main {
-    /** On Linux, a link to what stdout is connected to. */
-    private static final Path STDOUT = Path.of("/proc/self/fd/1");
-
     static {
         // No option uses these converters, which picocli would load.
         System.getProperties().putIfAbsent("picocli.converters.excludes", "java.(sql|time).*");
@@ -64,7 +59,7 @@ public final class Main {
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         int exitCode = run(args);
         ShutdownSignal.stopIfEnding();
-        if (System.out.checkError() && exitCode == ExitCode.OK.code() && !isPiped()) {
+        if (System.out.checkError() && exitCode == ExitCode.OK.code() && !ReaderWatch.isPiped()) {
             exitCode = Failures.ofProcess(
                     new CommandFailed(ExitCode.FAILED, "could not write all output to stdout"), List.of());
         }
@@ -80,18 +75,6 @@ public final class Main {
             NativeTls.install();
         } else if (command != null && command.isClient()) {
             Preloader.start(command);
-        }
-    }
-
-    /**
-     * Whether stdout is a pipe. Rationale: a reader such as {@code head} may close a pipe early, but a failed write to
-     * a disk is an error. Only Linux tells the two apart.
-     */
-    private static boolean isPiped() {
-        try {
-            return Files.readSymbolicLink(STDOUT).toString().startsWith("pipe:");
-        } catch (IOException | UnsupportedOperationException e) {
-            return false;
         }
     }
 
@@ -156,6 +139,7 @@ public final class Main {
         if (isService || settings.logLevel().isPresent() || System.getProperty(Logging.FILE) != null) {
             Logging.setLevel(settings.logLevel().orElse(isService ? "info" : "warn"));
         }
+        IgnoredOption.warnOfParents(command.getCommandSpec());
         int exitCode = new CommandLine.RunLast().execute(parsed);
         if (!command.isUsageHelpRequested()) {
             IgnoredOption.warnAfter(command.getCommandSpec());

@@ -134,6 +134,13 @@ final class CommandTreeTest {
     }
 
     @Test
+    void anOptionThatTheSubcommandLacksGetsAWarning(@TempDir Path directory) {
+        CommandOutput output = CommandOutput.by("tracker", "--no-udp", "--data", directory.toString(), "networks");
+
+        assertThat(output.err()).contains("--no-udp has no effect").doesNotContain("--data has no effect");
+    }
+
+    @Test
     void completionContainsEveryCommandAndOption() {
         CommandOutput output = CommandOutput.by("completion");
 

@@ -247,8 +247,13 @@ final class CommandsFitTogetherIT {
 
     @Test
     void aStatementHasAllLinesAndAShorterListSaysSo() {
+        String refusal = run("wallet send ~/club/founder.wallet --to ~/nobody.wallet=1")
+                .err()
+                .strip();
+        assertThat(refusal).contains("is not the first key of a member");
+        String address = refusal.substring(refusal.lastIndexOf(' ') + 1);
         IntStream.rangeClosed(1, 24)
-                .forEach(number -> succeed("wallet send ~/club/founder.wallet --to ~/nobody.wallet=1 --reference Dues"
+                .forEach(number -> succeed("wallet send ~/club/founder.wallet --to " + address + "=1 --reference Dues"
                         + (number == 1 || number == 24 ? " --wait final" : "")));
 
         for (String options : List.of("--csv", "--since 2020-01-01", "--csv --until 2099-12-31")) {

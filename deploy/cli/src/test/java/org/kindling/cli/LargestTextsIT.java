@@ -58,7 +58,8 @@ final class LargestTextsIT {
         IntStream.rangeClosed(0, Signers.KEYS_MAX)
                 .forEach(i -> WalletFile.create(directory.resolve(i + ".wallet"), key(i)));
         shared = club.path(Signers.KEYS_MAX + ".wallet");
-        run("wallet send ~/club/founder.wallet --to " + shared + "=1000 --wait final");
+        run("wallet send ~/club/founder.wallet --to "
+                + Address.of(key(Signers.KEYS_MAX).publicKey()).text("kd") + "=1000 --wait final");
         run("wallet set-keys " + shared + allSigners() + " --recovery 7d --wait final");
         Files.write(directory.resolve("record"), new byte[Payload.Inscription.BYTES_MAX]);
     }

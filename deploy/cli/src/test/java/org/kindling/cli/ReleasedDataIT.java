@@ -212,10 +212,16 @@ final class ReleasedDataIT {
                     () -> CommandOutput.by("wallet", "balance", "Anna", "--data", file("fork"))
                             .out()
                             .contains("5.00"));
+            String refusal = CommandOutput.by(
+                            "wallet", "send", file("anna.wallet"), "--to", "founder=5", "--data", file("fork"))
+                    .err()
+                    .strip();
+            assertThat(refusal).contains("a computer of the network before the fork");
+            String address = refusal.substring(refusal.lastIndexOf(' ') + 1);
             Kindling.Said paid = Kindling.start(
                             nextDay,
                             directory,
-                            "wallet send anna.wallet --to founder=5 --data fork --wait final".split(" ", -1))
+                            ("wallet send anna.wallet --to " + address + "=5 --data fork --wait final").split(" ", -1))
                     .end();
             assertThat(paid.exitCode()).as(paid.err()).isZero();
         }

@@ -225,7 +225,7 @@ final class NetworkForkCommand implements Runnable {
         printer.line("keys      " + out + "; wallets of the old network work in this one, too");
         if (fork.membership().isOn()) {
             printer.line("names     stay; pay the treasury by its own, because '" + People.FOUNDER
-                    + "' means a computer here");
+                    + "' is a computer of the old network");
         }
         printer.line("");
         printer.line("next: kindling peer --network " + ShellWord.of(out) + " --data NEW-DIR"

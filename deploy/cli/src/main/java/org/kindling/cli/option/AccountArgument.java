@@ -54,7 +54,11 @@ public final class AccountArgument {
         }
         Optional<MemberAnswer> member = member(text);
         if (member.isEmpty()) {
-            return Address.of(inFile(text).orElseThrow(() -> unknown(text)));
+            PublicKey key = inFile(text).orElseThrow(() -> unknown(text));
+            member = listed(each -> each.key().equals(key)).stream().findFirst();
+            if (member.isEmpty()) {
+                return stranger(text, key);
+            }
         }
         if (member.get().role() == RoleName.NONE) {
             throw new CommandFailed(
@@ -64,7 +68,30 @@ public final class AccountArgument {
                                     + addressOf(member.get()))
                     .because("former-member");
         }
+        if (MemberName.isSimilar(People.FOUNDER, text)
+                && member.get().provenance().origin().equals(Optional.of(MemberAnswer.Origin.FORK))) {
+            throw new CommandFailed(
+                            ExitCode.USAGE,
+                            "'" + text
+                                    + "' was a computer of the network before the fork; pay the treasury by its name in"
+                                    + " 'kindling member list', or that key by its address: " + addressOf(member.get()))
+                    .because("former-machine");
+        }
         return Address.of(member.get().key());
+    }
+
+    /** The wallet of a member that has changed its keys has an address of its own, which is not the member's. */
+    private Address stranger(String text, PublicKey key) {
+        if (members.get().value().members().isEmpty()) {
+            return Address.of(key);
+        }
+        requireAllNames(text);
+        throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "'" + text
+                                + "' is not the first key of a member; pay a member by name, or this key by its address: "
+                                + Address.of(key).text(prefix))
+                .because("unknown-member");
     }
 
     /** The first key of the account; an address must be that of a member. */
@@ -95,6 +122,13 @@ public final class AccountArgument {
     /** Whether the text names a key itself, and not an account, whose keys may have changed. */
     public boolean isKey(String text) {
         return LedgerArguments.isHash(text) || inFile(text).isPresent();
+    }
+
+    /** The first key of the member with this name, also if a file has the same one. */
+    public Optional<PublicKey> named(String text) {
+        return text.contains("/") || LedgerArguments.isHash(text)
+                ? Optional.empty()
+                : member(text).map(MemberAnswer::key);
     }
 
     /** The key that votes there: a peer may carry another one than its own. Here {@code founder} is the first peer. */

@@ -2,6 +2,7 @@ package org.kindling.cli.support;
 
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * An option that has no effect in this run of its command.
@@ -19,6 +20,19 @@ public record IgnoredOption(String name, String why) {
     public static void warn(CommandSpec command, String name, String why) {
         if (command.commandLine().getParseResult().hasMatchedOption(name)) {
             new Printer(command).message("warning: " + name + " has no effect, because " + why);
+        }
+    }
+
+    /** Warns about the options of a command that its subcommand, which runs instead, does not have. */
+    public static void warnOfParents(CommandSpec command) {
+        for (CommandSpec parent = command.parent(); parent != null; parent = parent.parent()) {
+            for (OptionSpec option : parent.commandLine().getParseResult().matchedOptionsSet()) {
+                if (command.findOption(option.longestName()) == null) {
+                    new Printer(command)
+                            .message("warning: " + option.longestName() + " has no effect, because it is no option of '"
+                                    + command.qualifiedName() + "'");
+                }
+            }
         }
     }
 

@@ -58,6 +58,11 @@ public final class SignersOption {
         SortedSet<PublicKey> keys = new TreeSet<>();
         for (String text : signers) {
             PublicKey key = accounts.isKey(text) ? accounts.key(text) : presentKey(text, accounts.key(text), peer);
+            Optional<PublicKey> member = accounts.isKey(text) ? accounts.named(text) : Optional.empty();
+            if (member.isPresent() && !presentKey(text, member.get(), peer).equals(key)) {
+                throw usage("'" + text + "' is a file, and a member that signs with another key; write ./" + text
+                        + " for the file, or the member's address");
+            }
             if (!SignatureRule.isUsable(key)) {
                 throw usage("no wallet has the key " + text + "; copy it again");
             }

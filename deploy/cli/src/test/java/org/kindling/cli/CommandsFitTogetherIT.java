@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.tracker.Patience;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -232,6 +233,24 @@ final class CommandsFitTogetherIT {
         CommandOutput without = CommandOutput.by("status", "--api", proxy.url());
         assertThat(without.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(without.err()).contains("--token-file FILE");
+    }
+
+    @Test
+    void theNameOfAMemberAsASignerMeansItsPresentKey() throws Exception {
+        for (String name : List.of("first", "second")) {
+            ClubFixture.succeed(words("wallet new ~/" + name + ".wallet"));
+        }
+        succeed("member promote ~/first.wallet --role member --wait final" + ADMIN);
+        succeed("member rename ~/first.wallet Dora" + ADMIN);
+        succeed("wallet set-keys ~/first.wallet --signer ~/second.wallet --wait final");
+        Patience.until("the name", () -> run("wallet balance Dora").exitCode() == 0);
+
+        CommandOutput recovery = succeed("member recover" + SPARE + " --signer Dora --dry-run" + ADMIN);
+
+        assertThat(recovery.err())
+                .contains(ClubFixture.succeed(words("wallet address ~/second.wallet --key"))
+                        .out()
+                        .strip());
     }
 
     @Test

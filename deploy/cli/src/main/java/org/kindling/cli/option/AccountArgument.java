@@ -54,7 +54,11 @@ public final class AccountArgument {
         }
         Optional<MemberAnswer> member = member(text);
         if (member.isEmpty()) {
-            PublicKey key = inFile(text).orElseThrow(() -> unknown(text));
+            // Without all names, a bare word may be that of a member, whatever directory has it too.
+            SoFar<People> known = members.get();
+            boolean mayBeFile = isPath(text)
+                    || known.missing().isEmpty() && !known.value().members().isEmpty();
+            PublicKey key = inFile(text).filter(any -> mayBeFile).orElseThrow(() -> unknown(text));
             member = listed(each -> each.key().equals(key)).stream().findFirst();
             if (member.isEmpty()) {
                 return stranger(text, key);
@@ -112,7 +116,7 @@ public final class AccountArgument {
         }
         return inFile(text).or(() -> member(text).map(MemberAnswer::key)).orElseGet(() -> {
             requireAllNames(text);
-            if (members.get().value().members().isEmpty() || text.matches(".*[./\\\\].*")) {
+            if (members.get().value().members().isEmpty() || isPath(text)) {
                 return LedgerArguments.publicKey(Path.of(text));
             }
             throw unknown(text);
@@ -144,6 +148,10 @@ public final class AccountArgument {
                 .flatMap(member -> member.presence().flatMap(MemberAnswer.Presence::carries).stream())
                 .findFirst()
                 .orElse(key);
+    }
+
+    private static boolean isPath(String text) {
+        return text.matches(".*[./\\\\].*");
     }
 
     private boolean isAddress(String text) {
@@ -210,7 +218,7 @@ public final class AccountArgument {
                 ExitCode.USAGE,
                 "'" + text + "' is not an address of this network"
                         + (members.get().value().members().isEmpty() ? "" : ", nor a name in 'kindling member list'")
-                        + ", nor a wallet file; addresses begin with " + prefix + "1 and contain a checksum");
+                        + ", nor a path such as ./me; addresses begin with " + prefix + "1 and contain a checksum");
     }
 
     private String addressOf(MemberAnswer member) {

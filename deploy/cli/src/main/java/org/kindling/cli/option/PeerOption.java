@@ -98,7 +98,9 @@ public final class PeerOption {
                 throw new CommandFailed(
                         ExitCode.USAGE, "the peer at " + url + " accepts this only with its token; " + TOKEN_REMEDY);
             }
-            return new RouteClient.Location(url, token.token().orElse(""));
+            // A setting may name a file that only some commands need.
+            boolean isSent = needsToken || isTyped("--token-file") || token.isReadable();
+            return new RouteClient.Location(url, isSent ? token.token().orElse("") : "");
         });
     }
 

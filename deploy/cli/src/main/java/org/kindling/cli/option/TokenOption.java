@@ -1,5 +1,6 @@
 package org.kindling.cli.option;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,6 +29,10 @@ public final class TokenOption {
             token = read(file);
         }
         return Optional.ofNullable(token);
+    }
+
+    boolean isReadable() {
+        return file != null && Files.isReadable(file);
     }
 
     /** Refuses a file with more than one word. Rationale: it may be a wallet, and would be sent to the API. */

@@ -104,7 +104,7 @@ public final class ProductionOption {
         return new CommandFailed(
                         ExitCode.USAGE,
                         "the wallet of --validator, '" + wallet + "', does not exist, and a new key would be no"
-                                + " validator; put it back together with its file .peer, or name its place: kindling"
+                                + " validator. If the data directory was renamed, rename its DIR.validator, too; otherwise put the wallet back together with its file .peer, or name its place: kindling"
                                 + " peer --data " + ShellWord.of(data) + " --validator FILE --remember")
                 .because("missing");
     }

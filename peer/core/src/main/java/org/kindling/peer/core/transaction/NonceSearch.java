@@ -33,8 +33,9 @@ final class NonceSearch {
     /** The transaction at this index of the block has the nonce of an own one, and may be that one. */
     record Found(Transaction own, Block block, int index) {}
 
-    boolean isDone() {
-        return sought.isEmpty();
+    /** Below a snapshot the search waits until the history has arrived. */
+    boolean canProceed(Chain chain) {
+        return !sought.isEmpty() && height > chain.baseHeight().value();
     }
 
     /** @param transaction its nonce is used on the best chain */
@@ -54,7 +55,7 @@ final class NonceSearch {
     /** Searches the next blocks. What is only in damaged ones is given up at genesis, and stays on disk. */
     List<Found> proceed(Chain chain) {
         List<Found> found = new ArrayList<>();
-        for (int read = 0; read < READ_AT_ONCE && height > 0 && !isDone(); height--) {
+        for (int read = 0; read < READ_AT_ONCE && canProceed(chain); height--) {
             Optional<Block> block = chain.headerAt(Height.of(height))
                     .filter(header -> header.transactionCount() > 0)
                     .flatMap(header -> chain.block(header.id()));

@@ -58,12 +58,12 @@ public final class OwnTransactionTracker {
     public void wake(long nowMillis) {
 
         boolean isReminderDue = nowMillis >= nextReminderMillis;
-        boolean isChanged = own.isSearching() || own.isReviewDue() || isReminderDue;
+        boolean isChanged = own.isSearching(chain) || own.isReviewDue() || isReminderDue;
         if (storage.isBroken()) {
 
             own.saveFailed();
         }
-        if (own.isSearching()) {
+        if (own.isSearching(chain)) {
             own.search(chain);
         }
         if (own.isReviewDue() || isReminderDue) {
@@ -97,7 +97,7 @@ public final class OwnTransactionTracker {
     }
 
     public long nextDeadlineMillis() {
-        if (own.isSearching() || own.isReviewDue()) {
+        if (own.isSearching(chain) || own.isReviewDue()) {
             return 0;
         }
         return isSaveDue() ? Math.min(nextSaveMillis, nextReminderMillis) : nextReminderMillis;

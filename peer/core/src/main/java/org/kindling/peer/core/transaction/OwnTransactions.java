@@ -232,8 +232,8 @@ public final class OwnTransactions {
         return (int) shortId & (FILTER_BITS - 1);
     }
 
-    boolean isSearching() {
-        return !search.isDone();
+    boolean isSearching(Chain chain) {
+        return search.canProceed(chain);
     }
 
     /** Continues the search for the transactions of an earlier run. */

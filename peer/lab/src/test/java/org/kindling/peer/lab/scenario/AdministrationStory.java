@@ -40,9 +40,9 @@ final class AdministrationStory {
         ScenarioAssert.passes(new RandomAdministration(), seed, FOUNDERS_MAX);
     }
 
-    /** A join that replaced a record; a restart after a restored backup; a member of a branch that lost. */
+    /** A join that replaced a record; a nonce used below a snapshot; a restored backup; a member of a lost branch. */
     @ParameterizedTest
-    @ValueSource(longs = {88, 305, 355})
+    @ValueSource(longs = {88, 155, 305, 355})
     @Tag("processes")
     void seedsThatFoundAFault(long seed) {
         ScenarioAssert.passes(new RandomAdministration(), seed, FOUNDERS_MAX);

@@ -168,7 +168,8 @@ final class InitCommand implements Callable<Integer> {
         boolean isAlone = Await.result(
                 peer.node().ask(view -> view.ownValidator().share() >= 1), "the peer does not report its validator");
         return isAlone
-                ? List.of("The club '" + name + "' depends on this computer: while its peer is off, payments wait"
+                ? List.of("The club '" + name
+                        + "' depends on this computer, and runs while its peer does. Otherwise payments wait"
                         + (start.servesWallets() ? ", and phones cannot reach the club." : "."))
                 : List.of();
     }

@@ -133,7 +133,6 @@ for (const aheadMillis of [600_000, -600_000]) {
     network.pass(-aheadMillis);
     laptop.outbox.add(payment('dues'));
     await settle(network, laptop);
-    network.produce({millis: 600_000});
 
     await settle(network, phone);
 

@@ -265,7 +265,8 @@ export class Outbox {
     if (before.some(other => other.isSignedHere && other.state === 'waiting')) return;
     const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
     const payload = transactionOf(entry).body;
-    const hasWaited = Date.now() > entry.timeMillis + WAITED_MILLIS;
+    // The clock may have been set back since.
+    const hasWaited = Math.abs(Date.now() - entry.timeMillis) > WAITED_MILLIS;
     const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer && entry.sharedNonce === undefined;
     if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));

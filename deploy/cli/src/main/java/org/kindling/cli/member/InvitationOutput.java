@@ -112,7 +112,7 @@ final class InvitationOutput {
         if (content.role().includes(MemberRole.VALIDATOR)) {
             printer.message(
                     "the holder becomes a validator only once its peer is linked and has all blocks; from then on"
-                            + " that peer must keep running");
+                            + " that peer must keep running, with the right time");
             printer.message(prediction
                     .map(known -> new Effects(roster, known).ofInvitation(content.uses()))
                     .orElse(Effects.UNPREDICTED));

@@ -130,11 +130,13 @@ final class InitIT {
                 .isTrue();
         Kindling.run(directory, (change + "--remove --passphrase-file passphrase").split(" ", -1));
         Files.move(directory.resolve("club"), directory.resolve("safe"));
-        assertThat(new ProcessBuilder("cp", "-a", "me", "old")
-                        .directory(directory.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
+        for (String backup : List.of("old", "copy")) {
+            assertThat(new ProcessBuilder("cp", "-a", "me", backup)
+                            .directory(directory.toFile())
+                            .start()
+                            .waitFor())
+                    .isZero();
+        }
 
         String[] fromSafe = "peer --data old --validator safe/validator-1.wallet".split(" ", -1);
         try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
@@ -158,6 +160,11 @@ final class InitIT {
                 .as("without any copy of the key")
                 .contains("--validator FILE --remember")
                 .doesNotContain("wallet new");
+        Files.move(directory.resolve("me.validator"), directory.resolve("lost.validator"));
+        assertThat(Kindling.run(directory, "peer --data copy --validator safe/validator-1.wallet".split(" ", -1))
+                        .err())
+                .as("with the wallet from the safe, whose copy is not found")
+                .contains("second history");
         try (Kindling peer = Kindling.start(
                 directory, "peer --data lost --validator safe/validator-1.wallet --remember --json".split(" ", -1))) {
             assertThat(peer.ready().at("/validator/share").asDouble()).isEqualTo(1);

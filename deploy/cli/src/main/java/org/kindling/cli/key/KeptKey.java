@@ -1,16 +1,20 @@
 package org.kindling.cli.key;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.Production;
+import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
@@ -25,6 +29,9 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param data the data directory
  */
 public record KeptKey(Path data) {
+    private static final String MARK =
+            "A peer keeps a copy of this wallet, and may have signed more than its .peer file says.\n";
+
     /** The copy of the key with which the directory has last run. */
     public Optional<Path> find() {
         return SigningKeyFile.in(data).map(last -> file(last.key())).filter(Files::isRegularFile);
@@ -52,6 +59,9 @@ public record KeptKey(Path data) {
                 PrivateFiles.createDirectory(directory());
                 PrivateFiles.rewrite(copy, content);
             }
+            if (!Files.exists(markOf(wallet))) {
+                PrivateFiles.write(markOf(wallet), MARK.getBytes(StandardCharsets.US_ASCII));
+            }
             if (isNew) {
                 messages.accept("the peer keeps a copy of its validator key in '" + directory()
                         + "', so the keys of the founder can be moved to a safe place");
@@ -74,6 +84,32 @@ public record KeptKey(Path data) {
         } catch (IOException reportedByTheStart) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Marks the data directory like a backup if the wallet has a copy that is not here, and so an unknown history.
+     *
+     * @param isTakingOver whether the operator vouches that the copy is out of use
+     */
+    public void doubtIfCopyIsLost(Path wallet, boolean isTakingOver) {
+        if (!Files.exists(markOf(wallet)) || Files.exists(file(WalletFile.publicKey(wallet)))) {
+            return;
+        }
+        try {
+            if (SigningKeyFile.in(data).isPresent()) {
+                BackupMark.in(data).write();
+            }
+            if (isTakingOver) {
+                Files.delete(markOf(wallet));
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    ExitCode.FAILED, "the peer cannot note a lost copy of its key: " + FileFailure.reason(e), e);
+        }
+    }
+
+    private static Path markOf(Path wallet) {
+        return Path.of(wallet + ".copied");
     }
 
     /** Only an appointed key is copied: another one owns a stake. */

@@ -60,7 +60,7 @@ public final class ProductionOption {
                     + " address, or the peer's own).")
     private @Nullable String rewardTo;
 
-    /** The wallet of {@code --validator} or, if that was moved away, its copy; then the other of the two, if any. */
+    /** The wallet of {@code --validator} or, if that was moved away, its copy; then all other copies. */
     private List<Path> wallets = List.of();
 
     /** Opens the key of the validator, if one is given; the caller closes it. */
@@ -82,7 +82,7 @@ public final class ProductionOption {
                 ValidatorKey.open(wallets.get(0), passphrase).alsoLocking(wallets.subList(1, wallets.size())));
     }
 
-    private static List<Path> wallets(Path named, Path data, CommandSpec command) {
+    private List<Path> wallets(Path named, Path data, CommandSpec command) {
         KeptKey kept = new KeptKey(data);
         boolean isStored = new StoredOptions(data)
                 .value("validator")
@@ -95,8 +95,13 @@ public final class ProductionOption {
             return List.of(kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)), named);
         }
         boolean isLasting = isStored || command.commandLine().getParseResult().hasMatchedOption("--remember");
-        Optional<Path> own = kept.take(named, isLasting, new Printer(command)::message);
-        return Stream.concat(Stream.of(named), KeptKey.ofLastUser(named).or(() -> own).stream())
+        Optional<Path> former = KeptKey.ofLastUser(named);
+        if (former.isEmpty()) {
+            kept.doubtIfCopyIsLost(named, isTakingOver);
+        }
+        return Stream.of(Optional.of(named), kept.take(named, isLasting, new Printer(command)::message), former)
+                .flatMap(Optional::stream)
+                .distinct()
                 .toList();
     }
 
@@ -128,8 +133,8 @@ public final class ProductionOption {
         if (!wallets.isEmpty()) {
             options = options.recordingSignaturesIn(Production.signerRecordOf(wallets.get(0)));
         }
-        if (wallets.size() > 1) {
-            options = options.alsoRecordingSignaturesIn(Production.signerRecordOf(wallets.get(1)));
+        for (int i = 1; i < wallets.size(); i++) {
+            options = options.alsoRecordingSignaturesIn(Production.signerRecordOf(wallets.get(i)));
         }
         if (isTakingOver) {
             options = options.takingOver();

@@ -249,7 +249,7 @@ public record PeerOptions(
         return with(to -> to.production = production.recordedIn(file));
     }
 
-    /** As {@link #recordingSignaturesIn}, for the file beside a second copy of the wallet. */
+    /** As {@link #recordingSignaturesIn}, for the file beside a further copy of the wallet. */
     public PeerOptions alsoRecordingSignaturesIn(Path file) {
         return with(to -> to.production = production.alsoRecordedIn(file));
     }

@@ -16,7 +16,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * @param isTakingOver whether it votes although another copy of that key was seen in use
  * @param rewardTo address, with the network's prefix, that receives rewards; if empty, the one of the key above
  * @param signerRecord file outside the data directory that records what the key has signed ({@link SignerRecord})
- * @param secondRecord is written and read like that file, so that each of two copies of a wallet has the history
+ * @param otherRecords are written and read like that file, so that each copy of a wallet has the history
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Production(
@@ -25,7 +25,7 @@ public record Production(
         boolean isTakingOver,
         Optional<String> rewardTo,
         Optional<Path> signerRecord,
-        Optional<Path> secondRecord) {
+        List<Path> otherRecords) {
     static final Production NONE = new Production(false, Optional.empty(), false, Optional.empty(), Optional.empty());
 
     /** Logged when the data directory does not know what the validator key has signed. */
@@ -47,11 +47,11 @@ public record Production(
             boolean isTakingOver,
             Optional<String> rewardTo,
             Optional<Path> signerRecord) {
-        this(isMining, validator, isTakingOver, rewardTo, signerRecord, Optional.empty());
+        this(isMining, validator, isTakingOver, rewardTo, signerRecord, List.of());
     }
 
     List<Path> signerRecords() {
-        return Stream.concat(signerRecord.stream(), secondRecord.stream()).toList();
+        return Stream.concat(signerRecord.stream(), otherRecords.stream()).toList();
     }
 
     /** The file beside a wallet that records what its key has signed. */
@@ -95,26 +95,32 @@ public record Production(
     }
 
     Production mining() {
-        return new Production(true, validator, isTakingOver, rewardTo, signerRecord, secondRecord);
+        return new Production(true, validator, isTakingOver, rewardTo, signerRecord, otherRecords);
     }
 
     Production with(KeyPair key) {
-        return new Production(isMining, Optional.of(key), isTakingOver, rewardTo, signerRecord, secondRecord);
+        return new Production(isMining, Optional.of(key), isTakingOver, rewardTo, signerRecord, otherRecords);
     }
 
     Production takingOver() {
-        return new Production(isMining, validator, true, rewardTo, signerRecord, secondRecord);
+        return new Production(isMining, validator, true, rewardTo, signerRecord, otherRecords);
     }
 
     Production rewarding(String address) {
-        return new Production(isMining, validator, isTakingOver, Optional.of(address), signerRecord, secondRecord);
+        return new Production(isMining, validator, isTakingOver, Optional.of(address), signerRecord, otherRecords);
     }
 
     Production recordedIn(Path file) {
-        return new Production(isMining, validator, isTakingOver, rewardTo, Optional.of(file), secondRecord);
+        return new Production(isMining, validator, isTakingOver, rewardTo, Optional.of(file), otherRecords);
     }
 
     Production alsoRecordedIn(Path file) {
-        return new Production(isMining, validator, isTakingOver, rewardTo, signerRecord, Optional.of(file));
+        return new Production(
+                isMining,
+                validator,
+                isTakingOver,
+                rewardTo,
+                signerRecord,
+                Stream.concat(otherRecords.stream(), Stream.of(file)).toList());
     }
 }

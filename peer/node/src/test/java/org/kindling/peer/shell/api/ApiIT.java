@@ -29,6 +29,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Checks the API against its own description. */
@@ -247,6 +248,10 @@ final class ApiIT {
         assertThat(capsule.doors().get(0).endpoint()).isEqualTo(peer.node.endpoint());
         assertThat(IdentityReader.capsuleFile(get("/v1/capsule/file").body()).spec())
                 .isEqualTo(peer.spec);
+        assertThat(get("/v1/network/spec").status()).isEqualTo(401);
+        RawResponse spec = peer.change("GET", "/v1/network/spec").send();
+        description.holdAgainst("GET", "/v1/network/spec", spec);
+        assertThat(LedgerReader.networkSpec(spec.body())).isEqualTo(peer.spec);
     }
 
     private void theManualPeers() throws Exception {

@@ -161,10 +161,15 @@ final class InitIT {
                 .contains("--validator FILE --remember")
                 .doesNotContain("wallet new");
         Files.move(directory.resolve("me.validator"), directory.resolve("lost.validator"));
-        assertThat(Kindling.run(directory, "peer --data copy --validator safe/validator-1.wallet".split(" ", -1))
-                        .err())
-                .as("with the wallet from the safe, whose copy is not found")
-                .contains("second history");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(Kindling.run(
+                                    directory,
+                                    "peer --data copy --validator safe/validator-1.wallet --remember".split(" ", -1))
+                            .err())
+                    .as("with the wallet from the safe, whose copy is not found")
+                    .contains("second history", "DIR.validator");
+        }
+        assertThat(directory.resolve("copy.validator")).doesNotExist();
         try (Kindling peer = Kindling.start(
                 directory, "peer --data lost --validator safe/validator-1.wallet --remember --json".split(" ", -1))) {
             assertThat(peer.ready().at("/validator/share").asDouble()).isEqualTo(1);

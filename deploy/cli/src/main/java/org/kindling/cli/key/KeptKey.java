@@ -7,14 +7,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.Production;
-import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
@@ -86,30 +83,33 @@ public record KeptKey(Path data) {
         }
     }
 
-    /**
-     * Marks the data directory like a backup if the wallet has a copy that is not here, and so an unknown history.
-     *
-     * @param isTakingOver whether the operator vouches that the copy is out of use
-     */
-    public void doubtIfCopyIsLost(Path wallet, boolean isTakingOver) {
-        if (!Files.exists(markOf(wallet)) || Files.exists(file(WalletFile.publicKey(wallet)))) {
-            return;
-        }
+    /** Whether the wallet has a copy, with a history of its own, that is not found. */
+    public boolean isCopyLost(Path wallet) {
+        return Files.exists(markOf(wallet))
+                && !isUnused(wallet)
+                && !Files.exists(file(WalletFile.publicKey(wallet)))
+                && ofLastUser(wallet).isEmpty();
+    }
+
+    private static boolean isUnused(Path wallet) {
         try {
-            if (SigningKeyFile.in(data).isPresent()) {
-                BackupMark.in(data).write();
-            }
-            if (isTakingOver) {
-                Files.delete(markOf(wallet));
-            }
+            return FirstStartMark.isValid(Production.signerRecordOf(wallet), System.currentTimeMillis());
+        } catch (IOException reportedByTheStart) {
+            return false;
+        }
+    }
+
+    /** The operator vouches that the lost copy is out of use. */
+    public static void forgetCopy(Path wallet, Consumer<String> messages) {
+        try {
+            Files.deleteIfExists(markOf(wallet));
         } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.FAILED, "the peer cannot note a lost copy of its key: " + FileFailure.reason(e), e);
+            messages.accept("warning: '" + markOf(wallet) + "' cannot be removed: " + FileFailure.reason(e));
         }
     }
 
     private static Path markOf(Path wallet) {
-        return Path.of(wallet + ".copied");
+        return Production.copyMarkOf(Production.signerRecordOf(wallet));
     }
 
     /** Only an appointed key is copied: another one owns a stake. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.KeptKey;
@@ -95,11 +96,20 @@ public final class ProductionOption {
             return List.of(kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)), named);
         }
         boolean isLasting = isStored || command.commandLine().getParseResult().hasMatchedOption("--remember");
-        Optional<Path> former = KeptKey.ofLastUser(named);
-        if (former.isEmpty()) {
-            kept.doubtIfCopyIsLost(named, isTakingOver);
+        Consumer<String> messages = new Printer(command)::message;
+        if (kept.isCopyLost(named)) {
+            if (!isTakingOver) {
+                // A new copy would count as the lost one at the next start.
+                messages.accept(
+                        "warning: a peer has kept a copy of this key in DIR.validator beside its data directory, and"
+                                + " only that has the latest history; put it beside '" + data
+                                + "', or else this peer counts as a restored backup");
+                return List.of(named);
+            }
+            KeptKey.forgetCopy(named, messages);
         }
-        return Stream.of(Optional.of(named), kept.take(named, isLasting, new Printer(command)::message), former)
+        Optional<Path> former = KeptKey.ofLastUser(named);
+        return Stream.of(Optional.of(named), kept.take(named, isLasting, messages), former)
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
@@ -109,7 +119,7 @@ public final class ProductionOption {
         return new CommandFailed(
                         ExitCode.USAGE,
                         "the wallet of --validator, '" + wallet + "', does not exist, and a new key would be no"
-                                + " validator. If the data directory was renamed, rename its DIR.validator, too; otherwise put the wallet back together with its file .peer, or name its place: kindling"
+                                + " validator. If the data directory was renamed, rename its DIR.validator, too; otherwise put the wallet back together with the files beside it, or name its place: kindling"
                                 + " peer --data " + ShellWord.of(data) + " --validator FILE --remember")
                 .because("missing");
     }

@@ -305,7 +305,9 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                 .filter(record -> record.isAheadOf(openDirectory.spec().id(), openDirectory.node(), known))
                 .map(record -> record.signed().orElse(LastSigned.NOTHING))
                 .reduce(LastSigned::and);
-        boolean isBackup = BackupMark.in(options.directory()).isValid(known) || isOfAnotherKey;
+        boolean isBackup = BackupMark.in(options.directory()).isValid(known)
+                || isOfAnotherKey
+                || options.production().lacksCopy() && !isKnownAsUnused();
         if (options.production().isTakingOver()) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
             return recovered.with(known.withoutTwin(), isComplete ? Signatures.ON_DISK : Signatures.ABANDONED);

@@ -1,5 +1,6 @@
 package org.kindling.peer.shell;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,20 @@ public record Production(
             Optional<String> rewardTo,
             Optional<Path> signerRecord) {
         this(isMining, validator, isTakingOver, rewardTo, signerRecord, List.of());
+    }
+
+    /** The file beside a signing history which says that a copy of the wallet may have signed more. */
+    public static Path copyMarkOf(Path signerRecord) {
+        return Path.of(signerRecord.toString().replaceFirst("(\\.peer)?$", ".copied"));
+    }
+
+    /** Whether the wallet has a copy whose history is not among the records. */
+    boolean lacksCopy() {
+        return otherRecords.isEmpty()
+                && signerRecord
+                        .map(Production::copyMarkOf)
+                        .filter(Files::exists)
+                        .isPresent();
     }
 
     List<Path> signerRecords() {

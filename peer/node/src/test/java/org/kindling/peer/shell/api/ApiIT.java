@@ -27,9 +27,9 @@ import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
-import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Checks the API against its own description. */

@@ -39,12 +39,12 @@ final class CommandsFitTogetherIT {
             Map.entry("wallet keys ACCOUNT", "%s"),
             Map.entry("watch ACCOUNT", "%s --after 0 --count 1"),
             Map.entry("wallet send --to", "~/club/founder.wallet --to %s=1 --wait logged --json"),
-            Map.entry("wallet send --account", "~/nobody.wallet --account %s --to Ben=1"),
-            Map.entry("wallet cancel --account", "~/nobody.wallet --account %s --nonce 9"),
-            Map.entry("wallet object --account", "~/nobody.wallet --account %s"),
-            Map.entry("wallet set-keys --account", "~/nobody.wallet --account %s --recovery 7d"),
+            Map.entry("wallet send --account", "~/guest.wallet --account %s --to Ben=1"),
+            Map.entry("wallet cancel --account", "~/guest.wallet --account %s --nonce 9"),
+            Map.entry("wallet object --account", "~/guest.wallet --account %s"),
+            Map.entry("wallet set-keys --account", "~/guest.wallet --account %s --recovery 7d"),
             Map.entry("wallet set-keys --signer", SPARE + " --signer" + SPARE + " --signer %s --needed 1 --wait final"),
-            Map.entry("member recover ACCOUNT|TEXT", "%s --signer ~/nobody.wallet --dry-run" + ADMIN),
+            Map.entry("member recover ACCOUNT|TEXT", "%s --signer ~/guest.wallet --dry-run" + ADMIN),
             Map.entry("member recover --signer", SPARE + " --signer %s --dry-run" + ADMIN),
             Map.entry("member promote MEMBER", "%s --role admin --dry-run --json" + ADMIN),
             Map.entry("member revoke MEMBER", "%s --dry-run --json" + ADMIN),
@@ -83,9 +83,9 @@ final class CommandsFitTogetherIT {
             Map.entry("member promote", "Ben --role admin --dry-run" + ADMIN),
             Map.entry("member recover", SPARE + " --signer Ben --dry-run" + ADMIN),
             Map.entry("member rename", "Ben Ben" + ADMIN),
-            Map.entry("member renew-secret", "--admin-key ~/nobody.wallet"),
+            Map.entry("member renew-secret", "--admin-key ~/guest.wallet"),
             Map.entry("member revoke", "Ben --dry-run" + ADMIN),
-            Map.entry("move", "127.0.0.1:1 --admin-key ~/nobody.wallet"),
+            Map.entry("move", "127.0.0.1:1 --admin-key ~/guest.wallet"),
             Map.entry("network recover", ""),
             Map.entry("network upgrade", "--idle 2h --dry-run" + ADMIN),
             Map.entry("peers", ""),
@@ -127,7 +127,7 @@ final class CommandsFitTogetherIT {
         club = new ClubFixture(directory, "private");
         proxy = new ForwardingProxy(club.startValidator().apiUrl());
         club.join("Cleo", "member");
-        for (String name : List.of("ben", "nobody", "shared")) {
+        for (String name : List.of("ben", "guest", "shared")) {
             ClubFixture.succeed(words("wallet new ~/" + name + ".wallet"));
         }
         succeed("invite create --name Ben --save ~/invitation.txt" + ADMIN);
@@ -266,7 +266,7 @@ final class CommandsFitTogetherIT {
 
     @Test
     void aStatementHasAllLinesAndAShorterListSaysSo() {
-        String refusal = run("wallet send ~/club/founder.wallet --to ~/nobody.wallet=1")
+        String refusal = run("wallet send ~/club/founder.wallet --to ~/guest.wallet=1")
                 .err()
                 .strip();
         assertThat(refusal).contains("is not the first key of a member");
@@ -276,14 +276,14 @@ final class CommandsFitTogetherIT {
                         + (number == 1 || number == 24 ? " --wait final" : "")));
 
         for (String options : List.of("--csv", "--since 2020-01-01", "--csv --until 2099-12-31")) {
-            CommandOutput whole = succeed("wallet history ~/nobody.wallet " + options);
+            CommandOutput whole = succeed("wallet history ~/guest.wallet " + options);
             assertThat(whole.out().lines())
                     .filteredOn(line -> line.contains("Dues"))
                     .hasSize(24);
             assertThat(whole.err()).isEmpty();
         }
-        assertThat(succeed("wallet history ~/nobody.wallet").err()).contains("only the newest 2", "--all");
-        assertThat(succeed("wallet history ~/nobody.wallet --csv --count 3").err())
+        assertThat(succeed("wallet history ~/guest.wallet").err()).contains("only the newest 2", "--all");
+        assertThat(succeed("wallet history ~/guest.wallet --csv --count 3").err())
                 .contains("only the newest");
     }
 

@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Amount;
 
 /** The words of people for what the ledger counts: the names of members, and amounts in the network's unit. */
 public final class LedgerWords {
-    private static final SoFar<People> NOBODY = new SoFar<>(new People("", List.of()), Optional.empty());
+    private static final SoFar<People> NO_MEMBERS = new SoFar<>(new People("", List.of()), Optional.empty());
 
     private final String prefix;
     private final Unit unit;
@@ -42,7 +42,7 @@ public final class LedgerWords {
                 return Memberships.hasMembers(network)
                         ? SoFar.read(peer, PeerRoutes.MEMBERS.at())
                                 .map(answer -> new People(network.name(), answer.members()))
-                        : NOBODY;
+                        : NO_MEMBERS;
             } catch (IOException e) {
                 throw CommandFailed.ofRequest(e);
             }
@@ -55,7 +55,7 @@ public final class LedgerWords {
 
     /** Without a peer there are no names. */
     public static LedgerWords offline(String prefix, Unit unit) {
-        return new LedgerWords(prefix, unit, () -> NOBODY);
+        return new LedgerWords(prefix, unit, () -> NO_MEMBERS);
     }
 
     public String prefix() {

@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import com.microsoft.playwright.TimeoutError;
 import java.util.regex.Pattern;
 
 /** The wallet page, as a member uses it. */
@@ -59,7 +60,11 @@ final class Phone {
 
     void tap(String... names) {
         for (String name : names) {
-            button(name).tap();
+            try {
+                button(name).tap();
+            } catch (TimeoutError e) {
+                throw new AssertionError("no button '" + name + "' on this screen:\n" + text(), e);
+            }
             taps++;
         }
     }

@@ -81,6 +81,7 @@ final class StatusPageInputIT {
         page.route("**/v1/peers", StatusPageInputIT::renamePrograms);
         page.locator("#peers").getByRole(AriaRole.LINK).first().click();
         assertThat(found).containsText(SCRIPT);
+        page.unrouteAll();
 
         assertThat(page.locator("img")).hasCount(0);
         assertThat(page.locator("script")).hasCount(1);

@@ -226,6 +226,8 @@ final class WalletPageIT {
         anna.page.reload();
         anna.sees("damaged or forged");
         assertThat(anna.line("altered payment").count()).isZero();
+        // The wallet keeps asking, and the interception would fail at a peer that has stopped.
+        anna.page.unrouteAll();
     }
 
     /** Each request for a proof ends with the time of the wallet. */

@@ -1,5 +1,8 @@
 package org.kindling.cli;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,10 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.kindling.cli.settings.Settings;
@@ -18,13 +26,18 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Generates docs/commands.md from the command tree, and compares it with the stored page. */
 final class CommandsPageTest {
     private static final Path PAGE = Path.of("../../docs/commands.md");
     private static final Path GENERATED = Path.of("target/commands.md");
     private static final int COLUMNS_MAX = 120;
+
+    private static final String SHARED = "Shared options";
+    private static final int SHARING_COMMANDS_MIN = 10;
+    /** A row that a few commands have is written under one of these if possible, otherwise under the first. */
+    private static final Set<String> MAIN_COMMANDS =
+            Set.of("invite create", "network create", "peer", "tracker", "wallet send");
 
     private static final String INTRODUCTION = """
             # Commands and options
@@ -33,7 +46,11 @@ final class CommandsPageTest {
 
             `kindling help COMMAND` prints the same with examples. *Variable* and *key* set an option in the
             [environment or the settings file](configuration.md); an option without them exists only on the command line.
+            An option that several commands have is described once, and the others link to it.
             """;
+
+    /** An option or argument, as a line of a table. */
+    private record Row(String name, String line) {}
 
     @Test
     void pageListsEveryCommandWithItsOptions() throws IOException {
@@ -46,19 +63,69 @@ final class CommandsPageTest {
                 .isEqualTo(Files.readAllLines(GENERATED));
     }
 
-    private static String page(CommandSpec root) {
-        String contents = children(root)
-                .map(command -> "[" + command.name() + "](#" + command.name() + ")")
-                .collect(Collectors.joining(", "));
-        return INTRODUCTION + "\n" + wrapped(contents) + sections(root, "##");
+    @Test
+    void noOptionIsDescribedTwice() throws IOException {
+        assertThat(Files.readAllLines(PAGE))
+                .filteredOn(line -> line.startsWith("| `"))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
     }
 
-    private static String sections(CommandSpec parent, String level) {
-        return children(parent)
-                .map(command -> "\n" + level + " " + command.qualifiedName().substring("kindling ".length()) + "\n\n"
-                        + wrapped(text(command.usageMessage().description())) + table(command)
-                        + sections(command, level + "#"))
-                .collect(Collectors.joining());
+    private static String page(CommandSpec root) {
+        String contents = children(root).map(command -> link(command.name())).collect(joining(", "));
+        Map<Row, String> places = places(root);
+        Stream<Row> shared = places.keySet().stream()
+                .filter(row -> places.get(row).equals(SHARED))
+                .sorted(Comparator.comparing(Row::name));
+        return INTRODUCTION + "\n" + wrapped(contents) + "\n## " + SHARED + "\n" + table(shared)
+                + descendants(root).map(command -> section(command, places)).collect(joining());
+    }
+
+    /** The heading under which each row stands. One name has one row at most among the shared options. */
+    private static Map<Row, String> places(CommandSpec root) {
+        Map<Row, List<String>> commands = new LinkedHashMap<>();
+        descendants(root)
+                .sorted(Comparator.comparing(command -> !MAIN_COMMANDS.contains(title(command))))
+                .forEach(command -> rows(command)
+                        .forEach(row -> commands.computeIfAbsent(row, unused -> new ArrayList<>())
+                                .add(title(command))));
+        Map<Row, String> places = new HashMap<>();
+        Set<String> sharedNames = new HashSet<>();
+        commands.entrySet().stream()
+                .sorted(Comparator.comparing(entry -> -entry.getValue().size()))
+                .forEach(entry -> {
+                    boolean isShared = entry.getValue().size() >= SHARING_COMMANDS_MIN
+                            && sharedNames.add(entry.getKey().name());
+                    places.put(
+                            entry.getKey(), isShared ? SHARED : entry.getValue().get(0));
+                });
+        return places;
+    }
+
+    private static String section(CommandSpec command, Map<Row, String> places) {
+        String title = title(command);
+        Map<String, List<Row>> byPlace = rows(command).collect(groupingBy(places::get, TreeMap::new, toList()));
+        String elsewhere = byPlace.entrySet().stream()
+                .filter(place -> !place.getKey().equals(title))
+                .map(place -> (place.getKey().equals(SHARED) ? "" : "As for ") + link(place.getKey()) + ": "
+                        + place.getValue().stream().map(row -> code(row.name())).collect(joining(", ")) + ".")
+                .collect(joining(" "));
+        return "\n" + "#".repeat(title.split(" ", -1).length + 1) + " " + title + "\n\n"
+                + wrapped(text(command.usageMessage().description()))
+                + table(byPlace.getOrDefault(title, List.of()).stream())
+                + (elsewhere.isEmpty() ? "" : "\n" + wrapped(elsewhere));
+    }
+
+    private static String title(CommandSpec command) {
+        return command.qualifiedName().substring("kindling ".length());
+    }
+
+    private static String link(String heading) {
+        return "[" + heading + "](#" + heading.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
+    }
+
+    private static Stream<CommandSpec> descendants(CommandSpec parent) {
+        return children(parent).flatMap(command -> Stream.concat(Stream.of(command), descendants(command)));
     }
 
     private static Stream<CommandSpec> children(CommandSpec parent) {
@@ -69,24 +136,25 @@ final class CommandsPageTest {
                 .sorted(Comparator.comparing(CommandSpec::name));
     }
 
-    private static String table(CommandSpec command) {
-        List<String> rows = new ArrayList<>();
-        for (PositionalParamSpec argument : command.positionalParameters()) {
-            if (!argument.hidden()) {
-                rows.add(row(argument.paramLabel(), argument, "", ""));
-            }
-        }
-        command.options().stream()
-                .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-                .sorted(Comparator.comparing(Settings::name))
-                .forEach(option -> rows.add(row(option)));
-        return rows.isEmpty()
+    private static String table(Stream<Row> rows) {
+        String lines = rows.map(Row::line).collect(joining());
+        return lines.isEmpty()
                 ? ""
-                : "\n| Option | Description | Default | Variable | Key |\n|---|---|---|---|---|\n"
-                        + String.join("", rows);
+                : "\n| Option | Description | Default | Variable | Key |\n|---|---|---|---|---|\n" + lines;
     }
 
-    private static String row(OptionSpec option) {
+    private static Stream<Row> rows(CommandSpec command) {
+        return Stream.concat(
+                command.positionalParameters().stream()
+                        .filter(argument -> !argument.hidden())
+                        .map(argument -> row(argument.paramLabel(), argument, "", "")),
+                command.options().stream()
+                        .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
+                        .sorted(Comparator.comparing(Settings::name))
+                        .map(CommandsPageTest::row));
+    }
+
+    private static Row row(OptionSpec option) {
         String name = option.negatable() ? "--[no-]" + Settings.key(option) : Settings.name(option);
         String usage = name + (option.typeInfo().isBoolean() ? "" : " " + option.paramLabel());
         return Settings.isSettable(option)
@@ -94,12 +162,13 @@ final class CommandsPageTest {
                 : row(usage, option, "", "");
     }
 
-    private static String row(String usage, ArgSpec argument, String variable, String key) {
+    private static Row row(String usage, ArgSpec argument, String variable, String key) {
         String defaultValue = argument.defaultValue() == null ? "" : argument.defaultValue();
         String description = text(argument.description()).replace(" (default: " + defaultValue + ")", "");
-        return Stream.of(code(usage), description, code(defaultValue), code(variable), code(key))
+        String line = Stream.of(code(usage), description, code(defaultValue), code(variable), code(key))
                 .map(cell -> cell.isEmpty() ? " " : " " + cell.replace("|", "\\|") + " ")
-                .collect(Collectors.joining("|", "|", "|\n"));
+                .collect(joining("|", "|", "|\n"));
+        return new Row(usage.split(" ", -1)[0], line);
     }
 
     private static String code(String text) {
@@ -116,7 +185,8 @@ final class CommandsPageTest {
                 .strip();
     }
 
+    /** Does not break the text of a link. */
     private static String wrapped(String text) {
-        return text.replaceAll("(.{1," + COLUMNS_MAX + "})( |$)", "$1\n");
+        return text.replaceAll("(.{1," + COLUMNS_MAX + "})( (?![^\\[]*]\\()|$)", "$1\n");
     }
 }

@@ -41,6 +41,7 @@ final class PhoneTutorialIT {
         List<List<String>> commands =
                 Tutorial.read(TITLE).steps().stream().map(Tutorial.Step::words).toList();
         assertThat(Files.readAllLines(Path.of("../../README.md")).stream()
+                        .map(Tutorial::withoutPrompt)
                         .filter(line -> line.startsWith("kindling "))
                         .map(Tutorial::words))
                 .as("the commands of the README")

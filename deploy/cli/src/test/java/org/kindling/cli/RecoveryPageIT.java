@@ -18,12 +18,12 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.tracker.Patience;
 
 /**
- * Runs the commands of docs/recovery.md. Of two equal validators both must vote before a block is final, so new final
- * blocks show that the recovered one votes.
+ * Runs the commands of docs/validators.md. Of two equal validators both must vote before a block is final, so new
+ * final blocks show that the recovered one votes.
  */
 @Tag("processes")
 final class RecoveryPageIT {
-    private static final Path PAGE = Path.of("../../docs/recovery.md");
+    private static final Path PAGE = Path.of("../../docs/validators.md");
     private static final String ME = "me";
     private static final String INVITE = "kindling invite create --data peer-1 --admin-key village/founder.wallet";
 

@@ -18,14 +18,19 @@ record Tutorial(List<String> machines, List<Step> steps) {
     private static final Path PAGE = Path.of("../../docs/tutorials.md");
     private static final Pattern MACHINE = Pattern.compile("\\b[0-9]{1,3}(\\.[0-9]{1,3}){3}\\b|\\*\\*On [^*]+\\*\\*");
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
-    private static final String PROMPT = "kindling ";
+    private static final String PROGRAM = "kindling ";
 
     /** @param words of the command, without its name */
     record Step(int machine, List<String> words) {}
 
+    /** A line without the prompt that commands have where their output follows. */
+    static String withoutPrompt(String line) {
+        return line.replaceFirst("^\\$ ", "");
+    }
+
     /** The words of a command, without its name and its comment. */
     static List<String> words(String line) {
-        return WORD.matcher(line.substring(PROMPT.length()).replaceFirst(" +#.*", ""))
+        return WORD.matcher(line.substring(PROGRAM.length()).replaceFirst(" +#.*", ""))
                 .results()
                 .map(word -> word.group().replace("\"", ""))
                 .toList();
@@ -42,8 +47,8 @@ record Tutorial(List<String> machines, List<Step> steps) {
                 isHere = line.equals("## " + title);
             } else if (line.startsWith("```")) {
                 isCode = !isCode;
-            } else if (isHere && isCode && line.startsWith(PROMPT)) {
-                steps.add(new Step(machine, words(line)));
+            } else if (isHere && isCode && withoutPrompt(line).startsWith(PROGRAM)) {
+                steps.add(new Step(machine, words(withoutPrompt(line))));
             } else if (isHere && !isCode) {
                 Matcher name = MACHINE.matcher(line);
                 while (name.find()) {

@@ -126,7 +126,7 @@ record Objections(Roster roster, Prediction prediction, String options) {
 
     private String withoutAbsent() {
         if (prediction.isFinalityStalled()) {
-            return "first start the peers of the absent validators; if they are lost, see docs/recovery.md";
+            return "first start the peers of the absent validators; if they are lost, see docs/validators.md";
         }
         return "first start the peers of the absent validators, or end their appointments:"
                 + prediction.absent().stream()

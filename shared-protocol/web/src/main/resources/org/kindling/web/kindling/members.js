@@ -48,7 +48,7 @@ const isPresent = member => member.role !== ROLES.none;
 const isFoundingAdmin = (rules, {key}) => (rules.membership?.admins ?? []).map(hex).includes(key);
 
 /**
- * Adds `isMachine`; docs/private-networks.md states the rule.
+ * Adds `isMachine`; docs/members.md states the rule.
  * @param {Message} rules of the network's charter
  * @param {Member[]} members
  * @returns {Member[]}

@@ -230,7 +230,7 @@ final class ClubOperator {
         return Outcome.DONE;
     }
 
-    /** Without {@code --join} if no other peer exists any more (docs/recovery.md). */
+    /** Without {@code --join} if no other peer exists any more (docs/validators.md). */
     private void takeOver(LabPeer machine) {
         club.restart(machine, () -> {
             machine.disk().takeOver();

@@ -12,6 +12,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.status.ProposalRequest;
+import org.kindling.api.status.RuleWords;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.PassphraseOption;
@@ -22,7 +23,6 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
-import org.kindling.peer.shell.api.answer.RuleAnswers;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Height;
@@ -182,9 +182,9 @@ final class NetworkUpgradeCommand implements Runnable {
             throw refused("several changes are proposed; choose one:"
                     + fitting.stream()
                             .map(proposal -> " --idle "
-                                    + (proposal.idleMillis() == 0 ? "off" : RuleAnswers.time(proposal.idleMillis()))
+                                    + (proposal.idleMillis() == 0 ? "off" : RuleWords.time(proposal.idleMillis()))
                                     + " --quota "
-                                    + (proposal.quotaBytes() == 0 ? "off" : RuleAnswers.size(proposal.quotaBytes()))
+                                    + (proposal.quotaBytes() == 0 ? "off" : RuleWords.size(proposal.quotaBytes()))
                                     + " --at " + proposal.fromHeight())
                             .collect(Collectors.joining(", or")));
         }
@@ -199,8 +199,8 @@ final class NetworkUpgradeCommand implements Runnable {
     }
 
     private void describe(RuleChange.Content content, RulesAnswer before) {
-        printer.message("this changes the rules from '" + RuleAnswers.words(before.rules()) + "' to '"
-                + RuleAnswers.words(content.rules()) + "'"
+        printer.message("this changes the rules from '" + RuleWords.of(before.rules()) + "' to '"
+                + RuleWords.of(content.rules()) + "'"
                 + (content.from().isGenesis() ? "" : ", once block " + content.from() + " is final"));
         if (content.rules().version() > before.version()) {
             printer.message("from then on, peers of earlier releases get no blocks until they are updated"

@@ -3,9 +3,9 @@ package org.kindling.peer.shell.api.answer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.api.status.RuleWords;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.RuleFact;
@@ -14,15 +14,12 @@ import org.kindling.peer.core.consensus.MinerSignals;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.RuleChange;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.membership.MembershipRules;
 
 /** The active rules and the proposals, with a sentence for each. */
 public final class RuleAnswers {
     private static final int SHORT_KEY = 8;
     private static final int NAMED_MAX = 8;
-    private static final long KIB = 1 << 10;
-    private static final long MIB = 1 << 20;
 
     private RuleAnswers() {}
 
@@ -35,7 +32,7 @@ public final class RuleAnswers {
                 status.active().quotaBytes(),
                 status.sequence(),
                 status.versionMax(),
-                words(status.active())
+                RuleWords.of(status.active())
                         + restsUntil
                                 .map(until -> "; resting until a transaction arrives, or until "
                                         + until.truncatedTo(ChronoUnit.SECONDS))
@@ -57,29 +54,6 @@ public final class RuleAnswers {
                 RuleFact.UpdateNeeded.REMEDY);
     }
 
-    /** Such as "version 2, rests up to 1h when idle". */
-    public static String words(RuleSet rules) {
-        return "version " + rules.version()
-                + (rules.rests() ? ", rests up to " + time(rules.idleMillis()) + " when idle" : ", never rests")
-                + (rules.quotaBytes() > 0 ? ", " + size(rules.quotaBytes()) + " a day are free for each member" : "");
-    }
-
-    /** In the largest unit that is exact, as {@code --quota} takes it. */
-    public static String size(long bytes) {
-        return bytes % MIB == 0 ? bytes / MIB + "MiB" : bytes % KIB == 0 ? bytes / KIB + "KiB" : bytes + "B";
-    }
-
-    /** In the largest unit that is exact, as {@code --idle} takes it. */
-    public static String time(long millis) {
-        for (ChronoUnit unit : List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS)) {
-            long length = unit.getDuration().toMillis();
-            if (millis % length == 0) {
-                return millis / length + unit.name().substring(0, 1).toLowerCase(Locale.ROOT);
-            }
-        }
-        return millis + "ms";
-    }
-
     private static RulesAnswer.Proposal proposal(RuleStatus.Proposal proposal, PeerView view, RuleStatus status) {
         RuleChange.Content content = proposal.change().content();
         return new RulesAnswer.Proposal(
@@ -88,7 +62,7 @@ public final class RuleAnswers {
                 content.rules().quotaBytes(),
                 content.from().value(),
                 RulesAnswer.WaitsFor.valueOf(proposal.waitsFor().name()),
-                words(content.rules()) + ": " + waitsFor(proposal, view) + stragglers(proposal, status),
+                RuleWords.of(content.rules()) + ": " + waitsFor(proposal, view) + stragglers(proposal, status),
                 proposal.change().approvers(),
                 proposal.unready());
     }

@@ -29,24 +29,20 @@ import org.kindling.protocol.ledger.Transaction;
  */
 public final class KindlingClient {
     /** The default of {@link #withFeeMax}, in units. */
-    public static final long FEE_MAX = 1_000;
+    public static final long FEE_MAX = SigningTerms.FEE_MAX;
 
-    private static final Duration VALID_FOR = Duration.ofDays(7);
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
 
     private final PeerClient peer;
     private final NetworkAnswer network;
-    private final long feeMax;
-    private final Duration validFor;
+    private final SigningTerms terms;
     private final Duration retryTimeout;
 
-    private KindlingClient(
-            PeerClient peer, NetworkAnswer network, long feeMax, Duration validFor, Duration retryTimeout) {
+    private KindlingClient(PeerClient peer, NetworkAnswer network, SigningTerms terms, Duration retryTimeout) {
         this.peer = peer;
         this.network = network;
-        this.feeMax = feeMax;
-        this.validFor = validFor;
+        this.terms = terms;
         this.retryTimeout = retryTimeout;
     }
 
@@ -65,24 +61,24 @@ public final class KindlingClient {
 
     /** Asks the peer for its network, once; fails at once if it does not answer. */
     public static KindlingClient connect(PeerClient peer) throws IOException {
-        return new KindlingClient(peer, peer.network(), FEE_MAX, VALID_FOR, RETRY_TIMEOUT);
+        return new KindlingClient(peer, peer.network(), SigningTerms.STANDARD, RETRY_TIMEOUT);
     }
 
     /** A client that pays at most this fee for a transaction; the network sets the fee. */
     public KindlingClient withFeeMax(long units) {
         Check.argument(units >= 0 && units <= Amount.MAX_UNITS, "%s units are no fee", units);
-        return new KindlingClient(peer, network, units, validFor, retryTimeout);
+        return new KindlingClient(peer, network, terms.withFeeMax(units), retryTimeout);
     }
 
     /** A client whose transactions expire if they are in no block after this time; the default is seven days. */
     public KindlingClient withValidity(Duration time) {
         Check.argument(!time.isNegative() && !time.isZero(), "a validity is positive, not %s", time);
-        return new KindlingClient(peer, network, feeMax, time, retryTimeout);
+        return new KindlingClient(peer, network, terms.withValidity(time), retryTimeout);
     }
 
     /** A client that repeats a request for this time; the default is 30 seconds. */
     public KindlingClient withRetryTimeout(Duration time) {
-        return new KindlingClient(peer, network, feeMax, validFor, time);
+        return new KindlingClient(peer, network, terms, time);
     }
 
     /** The client of all other routes. */
@@ -128,22 +124,18 @@ public final class KindlingClient {
         return send(wallet, new Payload.Notarisation(document));
     }
 
-    /** Signs and submits any payload, such as a transfer to several addresses. */
+    /**
+     * Signs and submits any payload, such as a transfer to several addresses.
+     *
+     * @throws RefusedException if the fee is above the limit, or several keys must sign: see {@link #begin}
+     */
     public Receipt send(Wallet wallet, Payload payload) throws IOException {
         return send(wallet, payload, Optional.empty());
     }
 
     private Receipt send(Wallet wallet, Payload payload, Optional<String> reference) throws IOException {
         // The peer tells the next nonce from the transactions that it has, so each must arrive before the next asks.
-        return wallet.exclusively(() -> {
-            TransactionSigner next = read(() -> TransactionSigner.next(peer, sameNetwork(), wallet, validFor));
-            if (next.needsOthers() && !payload.isFree()) {
-                throw new RefusedException(
-                        RefusedException.Reason.WRONG_SIGNERS,
-                        "several keys must sign for this account; nothing was sent; use begin");
-            }
-            return sender().send(SignedPayload.of(payload, reference, next, next.follower(next), this::sign));
-        });
+        return wallet.exclusively(() -> sender().send(terms.sign(next(wallet), payload, reference)));
     }
 
     /**
@@ -151,13 +143,11 @@ public final class KindlingClient {
      * PartlySigned#signedBy}, and the last one {@linkplain #submit submits} the result.
      */
     public PartlySigned begin(Wallet wallet, Payload payload) throws IOException {
-        TransactionSigner next = read(() -> TransactionSigner.next(peer, sameNetwork(), wallet, validFor));
-        if (!next.needsOthers()) {
-            throw new RefusedException(
-                    RefusedException.Reason.WRONG_SIGNERS,
-                    "this wallet is not one of several that must sign for the account; nothing was signed");
-        }
-        return next.begin(payload, fee(next, payload));
+        return terms.begin(next(wallet), payload);
+    }
+
+    private TransactionSigner next(Wallet wallet) throws IOException {
+        return read(() -> terms.next(peer, sameNetwork(), wallet));
     }
 
     private NetworkAnswer sameNetwork() throws IOException {
@@ -168,21 +158,6 @@ public final class KindlingClient {
                     "the peer at " + peer.url() + " now belongs to another network; nothing was sent; connect again");
         }
         return now;
-    }
-
-    private Transaction sign(TransactionSigner signer, Payload payload) throws RefusedException {
-        return signer.sign(payload, fee(signer, payload));
-    }
-
-    private Amount fee(TransactionSigner signer, Payload payload) throws RefusedException {
-        long fee = signer.lowestFee(payload);
-        if (fee > feeMax) {
-            throw new RefusedException(
-                    RefusedException.Reason.FEE_TOO_HIGH,
-                    "the peer asks for a fee of " + fee + " units and the limit is " + feeMax
-                            + "; nothing was sent; to pay this fee, raise the limit with withFeeMax");
-        }
-        return Amount.of(fee);
     }
 
     /** Submits a signed transaction. However often that is done, it is executed at most once. */

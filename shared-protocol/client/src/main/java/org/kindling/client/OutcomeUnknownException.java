@@ -7,7 +7,7 @@ import org.kindling.protocol.ledger.Transaction;
 /**
  * A transaction was sent, and the peer has neither accepted nor refused it for certain. It may still be executed.
  *
- * <p>Do not pay again: pass {@link #transaction} to {@link KindlingClient#submit}, which is safe at any time. The cause
+ * <p>Do not pay again: pass {@link #transaction} to {@code submit} of a client, which is safe at any time. The cause
  * is the failure of the last attempt.
  */
 public final class OutcomeUnknownException extends IOException {

@@ -32,6 +32,18 @@ public final class TransactionSender {
     private final PeerClient peer;
     private final Duration retryTimeout;
 
+    /** Makes an attempt at one peer after the other, until one succeeds. */
+    @FunctionalInterface
+    public interface Peers {
+        SubmitAnswer any(Attempt attempt) throws IOException;
+    }
+
+    /** Submits a transaction once. */
+    @FunctionalInterface
+    public interface Attempt {
+        SubmitAnswer at(PeerClient peer) throws IOException;
+    }
+
     /** @param retryTimeout how long to try again while the peer is busy or does not answer */
     public TransactionSender(PeerClient peer, Duration retryTimeout) {
         this.peer = peer;
@@ -61,7 +73,7 @@ public final class TransactionSender {
         boolean mayBeAccepted = false;
         for (int attempt = 1; ; attempt++) {
             try {
-                return submit(transaction);
+                return submit(peer, transaction);
             } catch (IOException e) {
                 if (isVerdict(e)) {
                     throw e;
@@ -76,7 +88,21 @@ public final class TransactionSender {
         }
     }
 
-    private SubmitAnswer submit(Transaction transaction) throws IOException {
+    /**
+     * Submits through peers that are not trusted. Rationale: their refusal proves nothing, because one of them can
+     * still pass the transaction on.
+     *
+     * @throws OutcomeUnknownException unless a peer has accepted it; its cause may be the refusal of a peer
+     */
+    public static SubmitAnswer send(Transaction transaction, Peers untrusted) throws OutcomeUnknownException {
+        try {
+            return untrusted.any(peer -> submit(peer, transaction));
+        } catch (IOException e) {
+            throw new OutcomeUnknownException(transaction, e);
+        }
+    }
+
+    private static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
         SubmitAnswer answer = peer.submit(transaction);
         if (!answer.id().equals(transaction.id())) {
             throw new UnreachableException("the peer answers with another id", /* isUnsent= */ false, null);

@@ -16,6 +16,7 @@ import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
 import org.kindling.client.PeerDirectory;
 import org.kindling.client.http.ProblemException;
@@ -106,6 +107,16 @@ public final class PeerOption {
 
     /** The message and the exit code for an error of a client of this peer. */
     public CommandFailed failure(IOException error) {
+        if (error instanceof OutcomeUnknownException unknown && unknown.getCause() instanceof IOException last) {
+            CommandFailed failure = failure(last);
+            String id = unknown.id().hex();
+            return new CommandFailed(
+                    failure.exitCode(),
+                    failure.getMessage() + "; transaction " + id
+                            + " may still have been accepted: before you repeat the command, look at: kindling tx "
+                            + id,
+                    unknown);
+        }
         if (error instanceof ProblemException refused
                 && refused.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                 && directory().isEmpty()

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.Answer;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.JsonInline;
+import org.kindling.client.RefusedException;
 import org.kindling.client.http.ProblemException;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 
 /** A command failed; the message is one sentence that says what happened, to what, and what to do next. */
@@ -32,6 +34,9 @@ public final class CommandFailed extends RuntimeException {
 
     /** The failure of a request to a peer or a tracker. */
     public static CommandFailed ofRequest(IOException error) {
+        if (error instanceof RefusedException refused) {
+            return of(refused);
+        }
         if (error instanceof ProblemException refused && refused.isUnknownPath()) {
             return new CommandFailed(
                             ExitCode.REFUSED,
@@ -42,6 +47,14 @@ public final class CommandFailed extends RuntimeException {
                 ? new CommandFailed(
                         exitCode(refused.status()), error.getMessage() + " (" + refused.fault() + ")", error)
                 : new CommandFailed(ExitCode.NOT_READY, String.valueOf(error.getMessage()), error);
+    }
+
+    private static CommandFailed of(RefusedException refused) {
+        RefusedException.Reason reason = refused.reason();
+        String remedy = reason == RefusedException.Reason.WRONG_SIGNERS ? "; " + Fault.WRONG_SIGNERS.remedy() : "";
+        CommandFailed failure = new CommandFailed(ExitCode.REFUSED, refused.getMessage() + remedy, refused);
+        // Released scripts see the reason "refused" for a fee above the limit.
+        return reason == RefusedException.Reason.FEE_TOO_HIGH ? failure : failure.because(Slug.of(reason));
     }
 
     private static ExitCode exitCode(int httpStatus) {

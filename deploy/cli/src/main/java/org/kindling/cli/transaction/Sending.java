@@ -7,29 +7,20 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
-import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
-import org.kindling.client.RefusedException;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSender;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.Slug;
-import org.kindling.protocol.ledger.Transaction;
 
-/** Submits signed transactions for a command, and says what its user must do after a failure. */
+/** Submits signed transactions for a command. */
 public final class Sending {
     private Sending() {}
-
-    public static SubmitAnswer send(Transaction transaction, PeerOption peer) {
-        return send(new SignedPayload(transaction, Optional.empty()), peer).transaction();
-    }
 
     /** Does not wait for a peer that is busy or not running: its user is there to decide. */
     public static Receipt send(SignedPayload payload, PeerOption peer) {
@@ -38,7 +29,7 @@ public final class Sending {
             requireRightDate(client);
             return new TransactionSender(client, Duration.ZERO).send(payload);
         } catch (IOException e) {
-            throw failure(e, peer);
+            throw peer.failure(e);
         }
     }
 
@@ -61,29 +52,6 @@ public final class Sending {
                         .because("time-differs");
             }
         });
-    }
-
-    /** As {@link PeerOption#failure}, also for the exceptions of {@link TransactionSender}. */
-    public static CommandFailed failure(IOException error, PeerOption peer) {
-        if (error instanceof RefusedException refused) {
-            return refusal(refused);
-        }
-        if (error instanceof OutcomeUnknownException unknown && unknown.getCause() instanceof IOException last) {
-            CommandFailed failure = peer.failure(last);
-            String id = unknown.id().hex();
-            return new CommandFailed(
-                    failure.exitCode(),
-                    failure.getMessage() + "; transaction " + id
-                            + " may still have been accepted: before you repeat the command, look at: kindling tx "
-                            + id,
-                    unknown);
-        }
-        return peer.failure(error);
-    }
-
-    static CommandFailed refusal(RefusedException refused) {
-        return new CommandFailed(ExitCode.REFUSED, String.valueOf(refused.getMessage()), refused)
-                .because(Slug.of(refused.reason()));
     }
 
     /** Refuses what a network with version 1 of the rules cannot do. */

@@ -1,6 +1,5 @@
 package org.kindling.cli.wallet;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +25,6 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.Sending;
 import org.kindling.client.HistoryPage;
 import org.kindling.client.HistoryQuery;
 import org.kindling.files.Csv;
@@ -216,11 +214,7 @@ final class WalletHistoryCommand implements Runnable {
     }
 
     private HistoryPage page(String address, HistoryQuery query) {
-        try {
-            return HistoryPage.read(peer.client(), address, query);
-        } catch (IOException e) {
-            throw Sending.failure(e, peer);
-        }
+        return peer.query(client -> HistoryPage.read(client, address, query));
     }
 
     /** Rationale: peers of earlier releases answer with the lines that they have indexed so far. */

@@ -17,9 +17,13 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
+import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
+import org.kindling.client.SigningTerms;
+import org.kindling.client.TransactionSender;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -40,12 +44,16 @@ import org.kindling.protocol.proof.WalletLink;
 
 /**
  * A client of public listeners that verifies every answer, and moves to another peer when one dies, lies or lags.
- * Thread-safe; every call blocks, and fails once no peer has answered for {@link #PATIENCE}.
+ * Thread-safe; every call blocks, and fails once no peer has answered for {@link #TIMEOUT}.
  */
 public final class VerifiedClient {
-    public static final Duration PATIENCE = Duration.ofSeconds(30);
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration VALID_FOR = Duration.ofDays(7);
+    /** The earlier name of {@link #TIMEOUT}. */
+    public static final Duration PATIENCE = TIMEOUT;
+
+    /** Rationale: the fee needs no limit, because it is checked against the charter. */
+    private static final SigningTerms TERMS = SigningTerms.STANDARD.withFeeMax(Amount.MAX_UNITS);
 
     private final PublicPeers peers;
     private final WalletLink link;
@@ -82,7 +90,7 @@ public final class VerifiedClient {
     private static VerifiedClient signIn(WalletLink link, Wallet wallet, PublicKey account) throws IOException {
         PublicPeers peers = new PublicPeers(link, wallet.key(), account);
         Trust trust = peers.any(
-                PATIENCE,
+                TIMEOUT,
                 peer -> link.trust(ProofCodec.decode(peer.call(
                         PeerRoutes.PROOF.at().with("since", link.slot().value())))));
         if (!trust.charter().rules().voting().isOn()) {
@@ -90,7 +98,7 @@ public final class VerifiedClient {
                     "this network has no validators, so nothing can be proven final; use KindlingClient with a peer of your own");
         }
         if (trust.isExpired(System.currentTimeMillis())) {
-            throw new IOException("this link is older than " + Trust.PERIOD.toDays()
+            throw new IOException("this wallet link is older than " + Trust.PERIOD.toDays()
                     + " days; get a new one with: kindling wallet link");
         }
         return new VerifiedClient(peers, link, wallet, trust);
@@ -107,51 +115,56 @@ public final class VerifiedClient {
     /** The final balance and nonce. */
     public Account account(Address address) throws IOException {
         return peers.any(
-                PATIENCE,
+                TIMEOUT,
                 peer -> Objects.requireNonNull(
                         prove(peer, List.of(address), List.of()).accounts().get(address)));
     }
 
     /** Empty if the peer does not prove it final; that it is absent is not proven. */
     public Optional<Final> transaction(Hash id) throws IOException {
-        return peers.any(PATIENCE, peer -> find(prove(peer, List.of(), List.of(id)), id));
+        return peers.any(TIMEOUT, peer -> find(prove(peer, List.of(), List.of(id)), id));
     }
 
     /** Makes the wallet a member by the invitation in the link. */
     public Hash join() throws IOException {
         Invitation invitation =
-                link.invitation().orElseThrow(() -> new IllegalStateException("the link has no invitation"));
+                link.invitation().orElseThrow(() -> new IllegalStateException("the wallet link has no invitation"));
         return send(new Payload.Join(invitation.credentialOf(wallet.publicKey())));
     }
 
-    /** Signs once, with the lowest fee, and returns when a peer has the transaction on its disk. */
+    /**
+     * Signs once, with the lowest fee, and returns when a peer has the transaction on its disk. After any exception but
+     * an {@link OutcomeUnknownException}, nothing was sent.
+     */
     public Hash send(Payload payload) throws IOException {
         return wallet.exclusively(() -> {
-            Transaction transaction = peers.any(PATIENCE, peer -> {
-                NetworkAnswer network = peer.network();
-                if (!network.id().equals(charter().network())
-                        || network.feePerKibMin()
-                                != charter().rules().feePerKibMin().units()) {
-                    throw new ProofRefused(ProofRefused.Reason.OTHER_NETWORK);
-                }
-                TransactionSigner signer = TransactionSigner.next(peer, network, wallet, VALID_FOR);
-                return signer.sign(payload, Amount.of(signer.lowestFee(payload)));
-            });
+            Transaction transaction = peers.any(TIMEOUT, peer -> TERMS.sign(next(peer), payload));
             submit(transaction);
             return transaction.id();
         });
     }
 
-    /** Hands a signed transaction to a peer; repeating that is safe. */
-    public void submit(Transaction transaction) throws IOException {
-        try {
-            peers.any(PATIENCE, peer -> peer.submit(transaction));
-        } catch (IOException e) {
-            throw new IOException(
-                    e.getMessage() + "; another peer may have accepted transaction "
-                            + transaction.id().hex(),
-                    e);
+    private TransactionSigner next(PeerClient peer) throws IOException, ProofRefused {
+        NetworkAnswer network = peer.network();
+        if (!network.id().equals(charter().network())
+                || network.feePerKibMin() != charter().rules().feePerKibMin().units()) {
+            throw new ProofRefused(ProofRefused.Reason.OTHER_NETWORK);
         }
+        TransactionSigner next = TERMS.next(peer, network, wallet);
+        // Released programs get this exception here, and no RefusedException.
+        Check.argument(
+                !next.needsOthers() || wallet.address().equals(Address.of(wallet.publicKey())),
+                "this key cannot sign that for the account alone");
+        return next;
+    }
+
+    /**
+     * Hands a signed transaction to a peer; repeating that is safe.
+     *
+     * @throws OutcomeUnknownException also if the peers refuse it, which they cannot prove; the cause says why
+     */
+    public void submit(Transaction transaction) throws IOException {
+        TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at));
     }
 
     /**

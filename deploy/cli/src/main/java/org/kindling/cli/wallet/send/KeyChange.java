@@ -12,7 +12,6 @@ import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
@@ -72,11 +71,10 @@ final class KeyChange {
         Optional<Receipt> receipt = WalletFile.exclusively(NodeKey.file(wallet), () -> {
             TransactionSigner next = submission.query(client -> price.next(client, network, signer));
             if (next.needsOthers()) {
-                account.passOn(next.begin(payload, price.fee(next, payload, null)), printer);
+                account.passOn(submission.query(client -> price.terms().begin(next, payload)), printer);
                 return Optional.empty();
             }
-            return Optional.of(
-                    submission.submit(client -> new SignedPayload(price.sign(next, payload), Optional.empty())));
+            return Optional.of(submission.submit(client -> price.terms().sign(next, payload, Optional.empty())));
         });
         if (receipt.isPresent()) {
             printer.message(

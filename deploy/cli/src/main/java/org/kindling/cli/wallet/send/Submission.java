@@ -145,7 +145,7 @@ final class Submission {
                     id.hex());
         }
         if (receipt.referenceFailure().isPresent()) {
-            CommandFailed failure = Sending.failure(receipt.referenceFailure().get(), peer);
+            CommandFailed failure = peer.failure(receipt.referenceFailure().get());
             throw new CommandFailed(
                     failure.exitCode(),
                     "the payment was submitted, but not its reference: " + failure.getMessage()

@@ -17,7 +17,6 @@ import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
@@ -97,9 +96,10 @@ public final class WalletCancelCommand implements Runnable {
                 && submission
                         .query(client -> price.next(client, network, signer))
                         .needsOthers()) {
-            TransactionSigner next = submission.query(client -> replacement(client, signer, cancelled));
             Payload payload = new Payload.Notarisation(cancelled);
-            account.passOn(next.begin(payload, price.fee(next, payload, null)), printer);
+            account.passOn(
+                    submission.query(client -> price.terms().begin(replacement(client, signer, cancelled), payload)),
+                    printer);
             return;
         }
         Receipt receipt = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(signer, cancelled));
@@ -113,9 +113,11 @@ public final class WalletCancelCommand implements Runnable {
 
     private Receipt submit(Wallet signer, Hash cancelled) {
         try {
-            return submission.submit(client -> new SignedPayload(
-                    price.sign(replacement(client, signer, cancelled), new Payload.Notarisation(cancelled)),
-                    Optional.empty()));
+            return submission.submit(client -> price.terms()
+                    .sign(
+                            replacement(client, signer, cancelled),
+                            new Payload.Notarisation(cancelled),
+                            Optional.empty()));
         } catch (CommandFailed e) {
             // Peers that can replace a transaction without a fee also describe it in this refusal.
             if (id != null

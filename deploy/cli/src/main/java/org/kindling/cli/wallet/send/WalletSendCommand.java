@@ -125,9 +125,9 @@ public final class WalletSendCommand implements Runnable {
         }
         TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
         Payload payload = SignedPayload.containing(payload(client, network), reference.text());
-        return Optional.of(nonce == null ? next : next.withNonce(nonce))
-                .filter(TransactionSigner::needsOthers)
-                .map(signer -> signer.begin(payload, price.fee(signer, payload, fee)));
+        return next.needsOthers()
+                ? Optional.of(price.terms(fee).begin(nonce == null ? next : next.withNonce(nonce), payload))
+                : Optional.empty();
     }
 
     /** With {@code --nonce}, signs again to replace a waiting transaction that pays no fee. */
@@ -161,11 +161,7 @@ public final class WalletSendCommand implements Runnable {
         TransactionSigner numbered =
                 nonce == null ? next : next.withNonce(nonce).withSeparateReferences();
         return SignedPayload.of(
-                payload,
-                reference.text(),
-                change.apply(numbered),
-                numbered.follower(next),
-                (signer, part) -> price.sign(signer, part, fee));
+                payload, reference.text(), change.apply(numbered), numbered.follower(next), price.terms(fee)::sign);
     }
 
     /** Rationale: only the first reference by the sender of a payment counts; another one would cost a fee in vain. */

@@ -2,6 +2,7 @@ package org.kindling.cli.wallet.send;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.client.RefusedException;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.protocol.crypto.Hash;
@@ -125,7 +127,10 @@ public final class WalletSignCommand implements Runnable {
         Payload payload = content.payload(LedgerWords.offline(rules.addressPrefix(), rules.unit()), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
         boolean isByTime = height == null && rules.firstRules().isSecondOrLater();
-        TransactionSigner next = isByTime ? price.offline(rules, key, nonce) : price.offline(rules, key, nonce, now);
+        Duration validFor = price.terms().validFor();
+        TransactionSigner next = isByTime
+                ? TransactionSigner.offline(rules, key, nonce, validFor)
+                : TransactionSigner.offline(rules, key, nonce, now, validFor);
         SignedPayload signed = sign(payload, next);
         List<SignedPayload> all = new ArrayList<>(List.of(signed));
         if (height == null && !isByTime) {
@@ -146,8 +151,11 @@ public final class WalletSignCommand implements Runnable {
     }
 
     private SignedPayload sign(Payload payload, TransactionSigner next) {
-        return SignedPayload.of(
-                payload, reference.text(), next, next.follower(next), (signer, part) -> price.sign(signer, part, fee));
+        try {
+            return price.terms(fee).sign(next, payload, reference.text());
+        } catch (RefusedException e) {
+            throw CommandFailed.ofRequest(e);
+        }
     }
 
     /** For a chain that is shorter than its age suggests, because the network was off; down to an empty chain. */

@@ -9,25 +9,6 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The subcommands in the help of a command, without their aliases; those of {@code kindling} are grouped by task. */
 final class CommandList implements IHelpSectionRenderer {
-    /** In the order of the help. */
-    enum Task {
-        TRY("Try it out"),
-        START("Start or join a private network"),
-        RUN("Run a network"),
-        MEMBERS("Invite and manage members"),
-        PAY("Pay and look up"),
-        PROVE("Prove to others"),
-        CHECK("Check a running peer"),
-        MEASURE("Simulate and measure"),
-        HELP("Help and settings");
-
-        private final String title;
-
-        Task(String title) {
-            this.title = title;
-        }
-    }
-
     @Override
     public String render(Help help) {
         Map<String, String> described = new LinkedHashMap<>();
@@ -42,7 +23,7 @@ final class CommandList implements IHelpSectionRenderer {
         }
         int width = described.keySet().stream().mapToInt(String::length).max().orElse(0);
         StringBuilder text = new StringBuilder();
-        for (Task task : Task.values()) {
+        for (TopCommand.Task task : TopCommand.Task.values()) {
             Map<String, String> rows = new LinkedHashMap<>();
             for (TopCommand command : TopCommand.values()) {
                 String name = command.word();
@@ -51,7 +32,7 @@ final class CommandList implements IHelpSectionRenderer {
                 }
             }
             if (!rows.isEmpty()) {
-                text.append(help.createHeading("%n" + task.title + "%n")).append(help.createTextTable(rows));
+                text.append(help.createHeading("%n" + task.title() + "%n")).append(help.createTextTable(rows));
             }
         }
         return text.toString();

@@ -9,6 +9,7 @@ import org.kindling.cli.support.Printer;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code kindling completion}: prints the completion script for bash and zsh. */
@@ -28,16 +29,19 @@ final class CompletionCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
+    @ParentCommand
+    private Commands commands;
+
     @Override
     public void run() {
-        String script = stored().orElseGet(() -> AutoComplete.bash(spec.root().name(), Main.commandLine()));
+        String script = stored().orElseGet(() -> AutoComplete.bash(spec.root().name(), commands.all()));
         new Printer(spec).line(script.stripTrailing());
     }
 
     /** Empty during the build, and if the installation lacks a command that the build had. */
-    private static Optional<String> stored() {
+    private Optional<String> stored() {
         try (InputStream script = CompletionCommand.class.getResourceAsStream(STORED)) {
-            return script == null || !TopCommand.BENCH.isInstalled()
+            return script == null || !commands.areAllInstalled()
                     ? Optional.empty()
                     : Optional.of(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {

@@ -3,9 +3,10 @@ package org.kindling.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.lifecycle.ReaderWatch;
+import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
@@ -17,7 +18,6 @@ import org.kindling.protocol.crypto.NativeTls;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IHelpSectionRenderer;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -26,7 +26,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "kindling",
         description = "Run and inspect a peer-to-peer ledger network that needs a tracker only to start.",
         mixinStandardHelpOptions = true,
-        versionProvider = Main.Version.class,
+        versionProvider = Version.class,
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling demo                                 watch a network lose its tracker",
@@ -39,7 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Exit codes: 0 ok, 1 failed, 2 usage, 3 not ready or timed out, 4 refused, 5 verification failed."
         })
-public final class Main {
+public final class Main implements Commands {
     static {
         // No option uses these converters, which picocli would load.
         System.getProperties().putIfAbsent("picocli.converters.excludes", "java.(sql|time).*");
@@ -168,15 +168,23 @@ public final class Main {
         return areKnown ? List.of() : settings.warnings(commandLine());
     }
 
-    /** The version in the jar's manifest; classes that run without a jar have none. */
-    static final class Version implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {"kindling " + text()};
-        }
+    @Override
+    public boolean has(String word) {
+        return TopCommand.named(word).isPresent();
+    }
 
-        static String text() {
-            return Objects.requireNonNullElse(Main.class.getPackage().getImplementationVersion(), "(not packaged)");
-        }
+    @Override
+    public Optional<Service.Kind> service(String word) {
+        return TopCommand.named(word).flatMap(TopCommand::service);
+    }
+
+    @Override
+    public boolean areAllInstalled() {
+        return TopCommand.BENCH.isInstalled();
+    }
+
+    @Override
+    public CommandLine all() {
+        return commandLine();
     }
 }

@@ -22,6 +22,7 @@ import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
 
 /**
  * {@code kindling stop}: ends the process that runs on a data directory, by a {@link StopRequest}. A process that is
@@ -47,6 +48,9 @@ final class StopCommand implements Runnable {
 
     @Mixin
     private WaitOption waiting;
+
+    @ParentCommand
+    private Commands commands;
 
     private boolean isSignalled;
 
@@ -100,7 +104,7 @@ final class StopCommand implements Runnable {
     }
 
     /** The process that runs only on this directory; refuses one that runs other peers too. */
-    private static Optional<KindlingProcess> service(Path directory) {
+    private Optional<KindlingProcess> service(Path directory) {
         Optional<KindlingProcess> holder = KindlingProcess.holding(directory);
         String command = holder.map(KindlingProcess::command).orElse("");
         if (command.isEmpty() || command.startsWith("@")) {
@@ -112,11 +116,11 @@ final class StopCommand implements Runnable {
         throw shared(directory, holder.orElseThrow());
     }
 
-    private static boolean runs(KindlingProcess process, Service.Kind kind) {
-        return TopCommand.named(process.command()).flatMap(TopCommand::service).equals(Optional.of(kind));
+    private boolean runs(KindlingProcess process, Service.Kind kind) {
+        return commands.service(process.command()).equals(Optional.of(kind));
     }
 
-    private static CommandFailed shared(Path directory, KindlingProcess holder) {
+    private CommandFailed shared(Path directory, KindlingProcess holder) {
         Path network = directory.toAbsolutePath().normalize().resolveSibling("");
         return new CommandFailed(
                         ExitCode.REFUSED,
@@ -129,7 +133,7 @@ final class StopCommand implements Runnable {
     }
 
     /** The process of a local network: it has one of the locks, or has started a peer that has one. */
-    private static Optional<KindlingProcess> up(List<Path> locked) {
+    private Optional<KindlingProcess> up(List<Path> locked) {
         List<KindlingProcess> holders = locked.stream()
                 .flatMap(directory -> KindlingProcess.holding(directory).stream())
                 .toList();
@@ -144,9 +148,7 @@ final class StopCommand implements Runnable {
                                     + ShellWord.of(locked.get(0)))
                     .because("separate-peers");
         }
-        if (up.isEmpty()
-                && !holders.isEmpty()
-                && TopCommand.named(holders.get(0).command()).isPresent()) {
+        if (up.isEmpty() && !holders.isEmpty() && commands.has(holders.get(0).command())) {
             throw shared(locked.get(0), holders.get(0));
         }
         return up;

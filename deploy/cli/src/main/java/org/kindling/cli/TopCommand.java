@@ -23,12 +23,14 @@ import org.kindling.cli.peer.BackupCommand;
 import org.kindling.cli.peer.BlockCommand;
 import org.kindling.cli.peer.CapsuleCommand;
 import org.kindling.cli.peer.DoctorCommand;
-import org.kindling.cli.peer.PeerCommand;
 import org.kindling.cli.peer.PeersCommand;
 import org.kindling.cli.peer.StatusCommand;
 import org.kindling.cli.proof.ProveCommand;
 import org.kindling.cli.proof.VerifyCommand;
 import org.kindling.cli.proof.WatchCommand;
+import org.kindling.cli.start.InitCommand;
+import org.kindling.cli.start.JoinCommand;
+import org.kindling.cli.start.PeerCommand;
 import org.kindling.cli.tracker.TrackerCommand;
 import org.kindling.cli.wallet.TxCommand;
 import org.kindling.cli.wallet.WalletCommand;
@@ -72,6 +74,29 @@ enum TopCommand {
 
     /** In the jar kindling-bench, which an installation may leave out. */
     private static final String BENCH_CLASS = "org.kindling.bench.CommandBench";
+
+    /** In the order of the help. */
+    enum Task {
+        TRY("Try it out"),
+        START("Start or join a private network"),
+        RUN("Run a network"),
+        MEMBERS("Invite and manage members"),
+        PAY("Pay and look up"),
+        PROVE("Prove to others"),
+        CHECK("Check a running peer"),
+        MEASURE("Simulate and measure"),
+        HELP("Help and settings");
+
+        private final String title;
+
+        Task(String title) {
+            this.title = title;
+        }
+
+        String title() {
+            return title;
+        }
+    }
 
     static List<TopCommand> installed() {
         return Arrays.stream(values()).filter(TopCommand::isInstalled).toList();
@@ -156,17 +181,17 @@ enum TopCommand {
     }
 
     /** The heading under which the help lists it. */
-    CommandList.Task task() {
+    Task task() {
         return switch (this) {
-            case DEMO, UP, SHOW -> CommandList.Task.TRY;
-            case INIT, JOIN, MOVE -> CommandList.Task.START;
-            case NETWORK, PEER, TRACKER, HOST, STOP, BACKUP -> CommandList.Task.RUN;
-            case CAPSULE, INVITE, MEMBER -> CommandList.Task.MEMBERS;
-            case WALLET, TX, BLOCK, WATCH -> CommandList.Task.PAY;
-            case PROVE, VERIFY -> CommandList.Task.PROVE;
-            case STATUS, DOCTOR, PEERS, CONFIRM -> CommandList.Task.CHECK;
-            case COMPARE, LAB, BENCH -> CommandList.Task.MEASURE;
-            case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> CommandList.Task.HELP;
+            case DEMO, UP, SHOW -> Task.TRY;
+            case INIT, JOIN, MOVE -> Task.START;
+            case NETWORK, PEER, TRACKER, HOST, STOP, BACKUP -> Task.RUN;
+            case CAPSULE, INVITE, MEMBER -> Task.MEMBERS;
+            case WALLET, TX, BLOCK, WATCH -> Task.PAY;
+            case PROVE, VERIFY -> Task.PROVE;
+            case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;
+            case COMPARE, LAB, BENCH -> Task.MEASURE;
+            case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> Task.HELP;
         };
     }
 

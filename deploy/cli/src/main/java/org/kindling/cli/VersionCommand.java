@@ -24,7 +24,7 @@ final class VersionCommand implements Runnable {
 
     @Override
     public void run() {
-        String version = Main.Version.text();
+        String version = Version.text();
         String java = Runtime.version() + " (" + System.getProperty("java.vendor") + ")";
         String signatures = SignatureRule.best().providerName();
         if (printer.isJson()) {

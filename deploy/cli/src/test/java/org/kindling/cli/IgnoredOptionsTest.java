@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.support.ExitCode;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** The commands that found networks and start peers apply an option, refuse it, or warn. No peer is started. */
 final class IgnoredOptionsTest {
@@ -69,38 +64,6 @@ final class IgnoredOptionsTest {
             assertThat(failed.err()).contains(reason);
             assertThat(directory).isEmptyDirectory();
         }
-    }
-
-    @Test
-    void eachOptionThatInitAndJoinShareWithPeerReachesIt() throws Exception {
-        Path root = Files.createFile(directory.resolve("root.pem"));
-        String https = "--https=club.example --accept-terms";
-        for (OptionSpec option :
-                parsed("join x").getCommandSpec().mixins().get("start").options()) {
-            String name = option.longestName();
-            String typed = switch (name) {
-                case "--https", "--accept-terms" -> https;
-                case "--https-authority" -> https + " " + name + "=https://ca.example/directory";
-                case "--https-authority-root" -> https + " " + name + "=" + root;
-                default -> option.typeInfo().isBoolean() ? name : name + "=value";
-            };
-            if (!name.equals("--then-stop")) {
-                assertThat(peerLine("join x " + typed)).as(name).anyMatch(word -> word.split("=", 2)[0].equals(name));
-            }
-        }
-        assertThat(peerLine("join x --lan=false")).contains("--lan=false");
-    }
-
-    private static List<String> peerLine(String line) {
-        return ((FirstStart) parsed(line).getMixins().get("start")).peerLine(List.of());
-    }
-
-    private static CommandLine parsed(String line) {
-        String[] words = line.split(" ", -1);
-        return Main.commandLineFor(List.of(words))
-                .parseArgs(words)
-                .asCommandLineList()
-                .get(1);
     }
 
     private CommandOutput run(String line) {

@@ -29,9 +29,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.client.PeerClient;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.MessageCases;
 
 /**
@@ -92,6 +94,20 @@ final class ArchitectureTest {
         @Override
         public String getDescription() {
             return "packages";
+        }
+    };
+
+    private static final SliceAssignment COMMAND_PARTS = new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return resideInAnyPackage(CLI).test(type)
+                    ? SliceIdentifier.of(type.getName().split("[.$]", -1)[3])
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "parts of the command line";
         }
     };
 
@@ -199,6 +215,35 @@ final class ArchitectureTest {
     @Test
     void partsOfTheCoreHaveNoCycles() {
         check(slices().matching("org.kindling.peer.core.(*)..").should().beFreeOfCycles());
+    }
+
+    /** The same for each package of commands with its subpackages, and for each class above them. */
+    @Test
+    void partsOfTheCommandLineHaveNoCycles() {
+        check(slices().assignedFrom(COMMAND_PARTS).should().beFreeOfCycles());
+    }
+
+    /** Rationale: a command also asks peers of other releases, so what both say belongs to the API. */
+    @Test
+    void commandsTakeNoWordingFromTheServer() {
+        check(noClasses()
+                .that()
+                .resideInAPackage(CLI)
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org\\.kindling\\.peer\\.shell\\..*Answers"));
+    }
+
+    /** Rationale: only the sender tells a lost answer from a refusal. A conflict resends what others have signed. */
+    @Test
+    void clientsAndCommandsSubmitThroughTheSender() {
+        check(noClasses()
+                .that()
+                .resideInAnyPackage(CLIENT, CLI)
+                .and()
+                .haveNameNotMatching(".*\\.(TransactionSender|NetworkConflictCommand)")
+                .should()
+                .callMethod(PeerClient.class, "submit", Transaction.class));
     }
 
     @Test

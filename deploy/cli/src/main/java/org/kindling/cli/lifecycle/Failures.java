@@ -74,11 +74,16 @@ public final class Failures {
         return exitCode;
     }
 
+    /** @param command the last one of the command line, or options that it has borrowed */
     public static int ofCommand(Exception thrown, CommandLine command, ParseResult parsed) {
         CommandFailed failure = explained(thrown).orElse(null);
         boolean isUsage = failure != null && failure.exitCode() == ExitCode.USAGE;
-        String origins = failure == null ? "" : OptionOrigin.origins(String.valueOf(failure.getMessage()), parsed);
-        return print(thrown, origins, command.getErr(), new SecretArguments(values(command, isUsage)), isJson(command));
+        String origins = failure == null ? "" : OptionOrigin.origins(String.valueOf(failure.getMessage()), command);
+        List<CommandLine> words = parsed.asCommandLineList();
+        CommandLine typed = words.get(words.size() - 1);
+        List<String> values = values(command, isUsage);
+        values.addAll(values(typed, isUsage));
+        return print(thrown, origins, command.getErr(), new SecretArguments(values), isJson(typed));
     }
 
     private static int print(

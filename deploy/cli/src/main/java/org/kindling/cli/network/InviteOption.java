@@ -42,6 +42,10 @@ final class InviteOption {
         }
     }
 
+    void through(List<String> urls) {
+        trackers = urls;
+    }
+
     /** Rejects options that do not fit the others. */
     void check(ProfileOption profile) {
         if (uses == null) {

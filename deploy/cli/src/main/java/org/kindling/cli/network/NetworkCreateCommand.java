@@ -1,33 +1,24 @@
 package org.kindling.cli.network;
 
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.CapsuleAdvice;
-import org.kindling.cli.option.LedgerArguments;
-import org.kindling.cli.support.Count;
-import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.spec.DevKeys;
-import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.localnet.spec.StakeNetwork;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,11 +49,6 @@ import picocli.CommandLine.Spec;
             "  kindling network create village --out village --consensus pow --validators 4"
         })
 public final class NetworkCreateCommand implements Runnable {
-    private static final long FOUNDER_UNITS = 1_000_000_000L;
-    private static final long DEV_UNITS = 1_000_000_000L;
-    /** Enough to pay the fees of many recovery transactions, and too little to be worth stealing. */
-    private static final long OPERATOR_UNITS = 1_000;
-
     @Spec
     private CommandSpec spec;
 
@@ -76,188 +62,83 @@ public final class NetworkCreateCommand implements Runnable {
     private Path out;
 
     @Mixin
-    private ConsensusOption consensus;
+    private NetworkFounder founder;
 
-    @Mixin
-    private StakeOption stake;
+    /**
+     * The output of {@code --json}.
+     *
+     * @param founder the address of the founder's wallet
+     * @param invitationLastBlock the last block in which the invitation can be used; a time if the network rests
+     * @param bytesAYear what a year without transactions adds to each disk
+     */
+    record Created(
+            NetworkId id,
+            String name,
+            String profile,
+            String consensus,
+            Path spec,
+            String founder,
+            long founderUnits,
+            long devAccountUnits,
+            List<Validator> validators,
+            int operatorsNeeded,
+            List<Operator> operators,
+            List<String> devAccounts,
+            Optional<String> invitation,
+            Optional<Height> invitationLastBlock,
+            int rulesVersion,
+            long idleMillis,
+            long bytesAYear) {
+        record Validator(Path file, String address, long staked) {}
 
-    @Mixin
-    private OperatorsOption operators;
-
-    @Mixin
-    private WorkOption work;
-
-    @Mixin
-    private ProfileOption profile;
-
-    @Mixin
-    private InviteOption invite;
-
-    @Mixin
-    private RulesOption rules;
-
-    @Mixin
-    private UnitOption unit;
-
-    @Option(
-            names = "--reward",
-            defaultValue = "50",
-            paramLabel = "UNITS",
-            converter = Count.FromZero.class,
-            description = "Units created with every block for its producer (default: ${DEFAULT-VALUE}).")
-    private long reward;
-
-    @Option(
-            names = "--prefix",
-            defaultValue = LedgerArguments.PREFIX,
-            paramLabel = "PREFIX",
-            description = "Prefix of all addresses in the network (default: ${DEFAULT-VALUE}).")
-    private String prefix;
-
-    @Option(
-            names = "--dev-accounts",
-            defaultValue = "0",
-            paramLabel = "N",
-            converter = DevAccounts.class,
-            description = "Also fund N development accounts, whose keys are public.")
-    private int devAccounts;
-
-    /** Accepts 0 to 1,000 accounts, which are derived within a second. */
-    static final class DevAccounts implements ITypeConverter<Integer> {
-        @Override
-        public Integer convert(String text) {
-            return Count.between(text, 0, 1_000);
-        }
-    }
-
-    /** Makes the keys of the founder and the other administrators, and may add files. */
-    public interface Founders {
-        default KeyPair newAdmin() {
-            return KeyPair.generate(new SecureRandom());
-        }
-
-        /** Whether these keys are written to files. */
-        default boolean hasWalletFiles() {
-            return true;
-        }
-
-        /** @param admins the founder is the first one */
-        default void write(NetworkSpec network, List<KeyPair> admins, Path directory) {}
-    }
-
-    private Founders founders = new Founders() {};
-
-    public void foundedBy(Founders others) {
-        founders = others;
+        record Operator(Path file, String address, long units) {}
     }
 
     @Override
     public void run() {
-        consensus.rejectExplicit(Consensus.STAKE, StakeOption.FLAGS);
-        consensus.rejectExplicit(Consensus.POW, WorkOption.FLAGS);
-        work.check();
-        stake.requireValidators(consensus);
-        profile.check(stake.validators(consensus));
-        invite.check(profile);
-        warnAboutIgnored();
-        KeyPair founder = founders.newAdmin();
-        NetworkKeys keys = new NetworkKeys(
-                founder,
-                StakeNetwork.freshKeys(stake.validators(consensus)),
-                stake.validators(consensus) == 0 ? List.of() : operators.freshKeys(stake),
-                profile.keys(founder, founders::newAdmin));
-        List<NetworkSpec.Allocation> allocations = new ArrayList<>(DevKeys.allocations(name, devAccounts, DEV_UNITS));
-        allocations.add(allocation(keys.founder(), FOUNDER_UNITS));
-        keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
-        NetworkSpec open = consensus.isStake() ? onStake(keys, allocations) : onWork(keys, allocations);
-        NetworkSpec network = unit.applyTo(rules.applyTo(profile.applyTo(open, keys.admins())));
-        NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
-        NewFile.writeAll(out, NetworkFiles.SPEC_FILE, directory -> {
-            if (founders.hasWalletFiles()) {
-                keys.write(network, invite.trackers(), directory, out);
-            } else {
-                keys.writeWithoutAdmins(network, invite.trackers(), directory, out);
-            }
-            founders.write(network, keys.admins(), directory);
-        });
-        Optional<Capsule> invitation = invite.create(network, founder);
-        print(network, keys, invitation.map(Capsule::text));
-        invitation.flatMap(CapsuleAdvice::warning).ifPresent(printer::message);
-    }
-
-    private void warnAboutIgnored() {
-        if (profile.hasMembers()) {
-            IgnoredOption.warn(spec, "--min-stake", "the administrators appoint the validators, without a stake");
-            if (invite.leavesOutTrackers()) {
-                printer.message("warning: " + NetworkFiles.FOUNDERS_FILE + " names only the first "
-                        + Capsule.TRACKERS_MAX + " of --tracker that are valid URLs without a personal key");
-            }
-        } else {
-            Stream.of("--admins", "--admins-needed", "--tracker")
-                    .forEach(option -> IgnoredOption.warn(
-                            spec, option, "this network is open; it belongs to --profile private or community"));
-        }
-    }
-
-    private NetworkSpec onStake(NetworkKeys keys, List<NetworkSpec.Allocation> allocations) {
-        return StakeNetwork.spec(new StakeNetwork.Plan(
-                name,
-                prefix,
-                System.currentTimeMillis(),
-                stake.terms(),
-                keys.validators(),
-                operators.terms(keys.operators()),
-                reward,
-                allocations));
-    }
-
-    private NetworkSpec onWork(NetworkKeys keys, List<NetworkSpec.Allocation> allocations) {
-        MinedNetwork.Plan plan = work.plan(name, prefix, reward, allocations);
-        if (keys.validators().isEmpty()) {
-            return MinedNetwork.spec(plan);
-        }
-        StakeNetwork.Terms terms = stake.termsWithWork(plan.intervalMillis());
-        Voting.Operators operatorTerms = operators.terms(keys.operators());
-        return MinedNetwork.spec(plan, () -> StakeNetwork.voting(terms, keys.validators(), operatorTerms));
-    }
-
-    private static NetworkSpec.Allocation allocation(KeyPair owner, long units) {
-        return new NetworkSpec.Allocation(Address.of(owner.publicKey()), Amount.of(units));
-    }
-
-    private void print(NetworkSpec network, NetworkKeys keys, Optional<String> invitation) {
+        NetworkFounder.Founded founded = founder.found(name, out, new NetworkFounder.Admins() {}, spec);
         if (printer.isJson()) {
-            printer.json(result(network, keys, invitation));
-            return;
+            printer.json(result(founded));
+        } else {
+            print(founded);
         }
+        founded.invitation().flatMap(CapsuleAdvice::warning).ifPresent(printer::message);
+    }
+
+    private void print(NetworkFounder.Founded founded) {
+        NetworkSpec network = founded.network();
+        NetworkKeys keys = founded.keys();
         printer.line("network   " + network.name() + "  " + network.id().hex());
         printer.line("rules     " + out.resolve(NetworkFiles.SPEC_FILE));
-        printer.line("founder   " + out.resolve(NetworkKeys.FOUNDER_FILE) + "  " + text(keys.founder()) + "  owns "
-                + FOUNDER_UNITS + " units");
+        printer.line("founder   " + out.resolve(NetworkKeys.FOUNDER_FILE) + "  " + founded.address(keys.founder())
+                + "  owns " + NetworkFounder.FOUNDER_UNITS + " units");
         for (int i = 0; i < keys.validators().size(); i++) {
             printer.line("validator " + StakeNetwork.keyFile(out, i + 1) + "  "
-                    + text(keys.validators().get(i))
-                    + (profile.hasMembers() ? "  appointed" : "  has staked " + StakeNetwork.STAKE_UNITS + " units"));
+                    + founded.address(keys.validators().get(i))
+                    + (network.membership().isOn()
+                            ? "  appointed"
+                            : "  has staked " + StakeNetwork.STAKE_UNITS + " units"));
         }
         for (int i = 0; i < keys.operators().size(); i++) {
             printer.line("operator  " + StakeNetwork.operatorFile(out, i + 1) + "  "
-                    + text(keys.operators().get(i)) + "  owns " + OPERATOR_UNITS + " units");
+                    + founded.address(keys.operators().get(i)) + "  owns " + NetworkFounder.OPERATOR_UNITS + " units");
         }
-        profile.describe(network, out, keys.admins().size()).forEach(printer::line);
+        ProfileOption.describe(network, out, keys.admins().size()).forEach(printer::line);
         printer.line("disk      " + RulesOption.describeDisk(network));
-        if (devAccounts > 0) {
-            printer.line("dev       " + devAccounts + " accounts with public keys, each owns " + DEV_UNITS + " units");
+        if (founded.devAccounts() > 0) {
+            printer.line("dev       " + founded.devAccounts() + " accounts with public keys, each owns "
+                    + NetworkFounder.DEV_UNITS + " units");
         }
-        invitation.ifPresent(text -> {
-            printer.line("invite    kindling peer --join " + text + " --data DIR");
+        founded.invitation().ifPresent(invitation -> {
+            printer.line("invite    kindling peer --join " + invitation.text() + " --data DIR");
             printer.line("          " + InviteOption.lifetime(network));
         });
         printer.line("");
-        printNextSteps(network, printer);
+        printNextSteps(founded);
     }
 
-    private void printInviteStep() {
-        if (profile.hasMembers()) {
+    private void printInviteStep(NetworkSpec network) {
+        if (network.membership().isOn()) {
             printer.line("      kindling invite create --data DIR --admin-key "
                     + ShellWord.of(out.resolve(NetworkKeys.FOUNDER_FILE)));
             printer.line(
@@ -265,18 +146,19 @@ public final class NetworkCreateCommand implements Runnable {
         }
     }
 
-    private void printNextSteps(NetworkSpec network, Printer printer) {
+    private void printNextSteps(NetworkFounder.Founded founded) {
+        NetworkSpec network = founded.network();
         List<String> roles = new ArrayList<>();
-        if (!consensus.isStake()) {
+        if (Consensus.of(network) == Consensus.POW) {
             roles.add("--mine");
         }
         if (network.voting().isOn()) {
             roles.add("--validator " + ShellWord.of(StakeNetwork.keyFile(out, 1)));
         }
-        String trackers = invite.trackers().isEmpty() ? "URL" : ShellWord.of(String.join(",", invite.trackers()));
+        String trackers = founded.trackers().isEmpty() ? "URL" : ShellWord.of(String.join(",", founded.trackers()));
         String peer = "kindling peer --network " + ShellWord.of(out) + " --tracker " + trackers + " --data DIR "
                 + String.join(" ", roles);
-        if (invite.trackers().isEmpty()) {
+        if (founded.trackers().isEmpty()) {
             printer.line("next: kindling tracker");
             printer.line("      " + peer);
         } else {
@@ -286,7 +168,7 @@ public final class NetworkCreateCommand implements Runnable {
             printer.line("      and one such peer for each other validator, on its own machine, with its own key file");
             printer.line("      " + quorum(network.voting().founders().size()));
         }
-        printInviteStep();
+        printInviteStep(network);
         Voting.Operators voters = network.voting().operators();
         if (!voters.keys().isEmpty()) {
             printer.line("give each operator one of the operator files; if too many validators are lost for good, "
@@ -309,40 +191,39 @@ public final class NetworkCreateCommand implements Runnable {
                 : "blocks become final while at most " + absentMax + " of the " + validators + " validators are absent";
     }
 
-    private CreatedNetwork result(NetworkSpec network, NetworkKeys keys, Optional<String> invitation) {
-        return new CreatedNetwork(
+    private Created result(NetworkFounder.Founded founded) {
+        NetworkSpec network = founded.network();
+        NetworkKeys keys = founded.keys();
+        Optional<String> invitation = founded.invitation().map(Capsule::text);
+        return new Created(
                 network.id(),
                 network.name(),
-                profile.word(),
-                consensus.word(),
+                ProfileOption.word(network),
+                Consensus.of(network).word(),
                 out.resolve(NetworkFiles.SPEC_FILE),
-                text(keys.founder()),
-                FOUNDER_UNITS,
-                DEV_UNITS,
+                founded.address(keys.founder()),
+                NetworkFounder.FOUNDER_UNITS,
+                NetworkFounder.DEV_UNITS,
                 IntStream.range(0, keys.validators().size())
-                        .mapToObj(i -> new CreatedNetwork.Validator(
+                        .mapToObj(i -> new Created.Validator(
                                 StakeNetwork.keyFile(out, i + 1),
-                                text(keys.validators().get(i)),
+                                founded.address(keys.validators().get(i)),
                                 StakeNetwork.STAKE_UNITS))
                         .toList(),
                 network.voting().operators().needed(),
                 IntStream.range(0, keys.operators().size())
-                        .mapToObj(i -> new CreatedNetwork.Operator(
+                        .mapToObj(i -> new Created.Operator(
                                 StakeNetwork.operatorFile(out, i + 1),
-                                text(keys.operators().get(i)),
-                                OPERATOR_UNITS))
+                                founded.address(keys.operators().get(i)),
+                                NetworkFounder.OPERATOR_UNITS))
                         .toList(),
-                IntStream.range(0, devAccounts)
-                        .mapToObj(i -> text(DevKeys.key(network.name(), i)))
+                IntStream.range(0, founded.devAccounts())
+                        .mapToObj(i -> founded.address(DevKeys.key(network.name(), i)))
                         .toList(),
                 invitation,
                 invitation.map(text -> InviteOption.lastBlock(network)),
                 network.firstRules().version(),
                 network.firstRules().idleMillis(),
                 RulesOption.bytesAYear(network));
-    }
-
-    private String text(KeyPair key) {
-        return Address.of(key.publicKey()).text(prefix);
     }
 }

@@ -16,6 +16,7 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
@@ -85,8 +86,12 @@ final class ProfileOption {
         }
     }
 
-    String word() {
-        return profile.name().toLowerCase(Locale.ROOT);
+    void forClub() {
+        profile = Profile.PRIVATE;
+    }
+
+    static String word(NetworkSpec network) {
+        return Slug.of(network.membership().access());
     }
 
     /** Rejects options that do not fit the others. */
@@ -94,7 +99,8 @@ final class ProfileOption {
         if (hasMembers() && validators == 0) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--profile " + word() + " needs validators, who order invitations; add --validators 1, or leave out"
+                    "--profile " + Slug.of(profile)
+                            + " needs validators, who order invitations; add --validators 1, or leave out"
                             + " --consensus pow");
         }
         if (needed != null && (needed < 1 || needed > Math.min(admins, MembershipRules.NEEDED_MAX))) {
@@ -106,16 +112,16 @@ final class ProfileOption {
     }
 
     /** Lines about the administrators and their files. */
-    List<String> describe(NetworkSpec network, Path directory, int count) {
+    static List<String> describe(NetworkSpec network, Path directory, int count) {
         List<String> lines = new ArrayList<>();
-        if (hasMembers()) {
-            lines.add("access    " + word() + "; the founder is an administrator and invites members");
+        if (network.membership().isOn()) {
+            lines.add("access    " + word(network) + "; the founder is an administrator and invites members");
         }
         for (int i = 2; i <= count; i++) {
             lines.add(
                     "admin     " + keyFile(directory, i) + "  keep it elsewhere: it can replace a lost administrator");
         }
-        if (hasMembers()) {
+        if (network.membership().isOn()) {
             lines.add("peers     " + directory.resolve(NetworkFiles.FOUNDERS_FILE) + "  keep it secret: admits "
                     + FOUNDING_PEERS + " peers that start with --network, "
                     + (network.firstRules().rests()

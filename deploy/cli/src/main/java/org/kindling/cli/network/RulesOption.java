@@ -62,6 +62,11 @@ final class RulesOption {
         }
     }
 
+    void forClub() {
+        idle = "1h";
+        quota = "1MiB";
+    }
+
     NetworkSpec applyTo(NetworkSpec network) {
         long idleMillis = idleMillis(idle, network.blockIntervalMillis());
         if (idleMillis > 0 && version < RuleSet.SECOND_VERSION) {

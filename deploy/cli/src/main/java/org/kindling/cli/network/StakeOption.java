@@ -122,6 +122,11 @@ public final class StakeOption {
         }
     }
 
+    void forClub() {
+        slot = "500ms";
+        voteReward = 0;
+    }
+
     public int validators(ConsensusOption consensus) {
         if (validators != null) {
             return validators;

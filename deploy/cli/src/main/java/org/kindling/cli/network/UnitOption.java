@@ -1,7 +1,6 @@
 package org.kindling.cli.network;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.support.CommandFailed;
@@ -27,9 +26,12 @@ public final class UnitOption {
                     "Digits after the decimal point of amounts; they can never be changed (default: 2 with 'init', otherwise 0).")
     private @Nullable Integer decimals;
 
-    /** The same choice for another command line. */
-    public List<String> arguments(int defaultDecimals) {
-        return List.of("--unit=" + symbol(), "--decimals=" + (decimals == null ? defaultDecimals : decimals));
+    /** With cents, unless the decimals are given. */
+    UnitOption forClub() {
+        UnitOption club = new UnitOption();
+        club.symbol = symbol;
+        club.decimals = decimals == null ? 2 : decimals;
+        return club;
     }
 
     /** Rejects a symbol or decimals that differ from those of the existing network. */

@@ -3,8 +3,6 @@ package org.kindling.cli.option;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,15 +44,18 @@ public final class HttpsOption {
         return name != null;
     }
 
-    /** The same options for another command; fails if they are wrong. */
-    public List<String> arguments() {
-        List<String> line = new ArrayList<>();
-        options().ifPresent(acme -> {
-            line.addAll(List.of("--https=" + acme.name(), "--accept-terms"));
-            Optional.ofNullable(authority).ifPresent(url -> line.add("--https-authority=" + url));
-            acme.root().ifPresent(file -> line.add("--https-authority-root=" + file));
+    void apply(HttpsOption given) {
+        given.options().ifPresent(acme -> {
+            name = acme.name();
+            authority = given.authority == null ? authority : given.authority;
+            root = acme.root().orElse(root);
         });
-        return line;
+        isAccepted |= given.isAccepted && name != null;
+    }
+
+    /** Fails if the options are wrong. */
+    public void check() {
+        options();
     }
 
     /** Empty without {@code --https}. */

@@ -57,6 +57,13 @@ public final class PublicOption {
     @Mixin
     private HttpsOption https;
 
+    /** Replaces the values of these options with those that are given. */
+    public void apply(Optional<String> givenListen, Optional<String> givenUrl, HttpsOption givenHttps) {
+        listen = givenListen.orElse(listen);
+        url = givenUrl.orElse(url);
+        https.apply(givenHttps);
+    }
+
     /** Empty if the listener is off. */
     public Optional<PublicOptions> options() {
         require(

@@ -65,6 +65,12 @@ final class ListenOption {
         }
     }
 
+    void apply(PeerRun.Choices choices) {
+        listen = choices.listen().orElse(listen);
+        isMapping = choices.isMapping().orElse(isMapping);
+        isPunching = choices.isPunching().orElse(isPunching);
+    }
+
     Choice choose(PeerOptions given, boolean isProxied) {
         boolean isAskedToMap = Boolean.TRUE.equals(isMapping);
         Optional<HostPort> named = Optional.ofNullable(listen)

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
@@ -46,6 +47,8 @@ import picocli.CommandLine.Option;
 
 /** The options of a peer apart from its directory and its port, and the peer that they describe. */
 public final class PeerService {
+    private static final String BETWEEN_TRACKERS = "[\\s,]+(?=[a-zA-Z]+://)";
+
     @Option(names = "--network", paramLabel = "DIR|FILE", description = "Network spec, as 'network create' wrote it.")
     private @Nullable Path network;
 
@@ -54,7 +57,7 @@ public final class PeerService {
 
     @Option(
             names = "--tracker",
-            split = "[\\s,]+(?=[a-zA-Z]+://)",
+            split = BETWEEN_TRACKERS,
             splitSynopsisLabel = ",",
             paramLabel = "URL",
             description = "Tracker to ask for peers: http(s)://HOST:PORT for a Kindling tracker; udp://HOST:PORT or"
@@ -113,9 +116,25 @@ public final class PeerService {
 
     private boolean servesWallets = true;
 
-    /** Checks the options of the public listener, but does not open it. */
-    void withoutWallets() {
-        servesWallets = false;
+    void apply(PeerRun.Network chosen, PeerRun.Choices choices) {
+        if (chosen instanceof PeerRun.Network.Founded founded) {
+            network = founded.keys();
+            production.validateWith(founded.validator());
+            List<String> urls = founded.trackers().stream()
+                    .flatMap(Pattern.compile(BETWEEN_TRACKERS)::splitAsStream)
+                    .toList();
+            trackers = urls.isEmpty() ? trackers : urls;
+        } else if (chosen instanceof PeerRun.Network.Joined joined) {
+            join = joined.invitation();
+        }
+        advertise = choices.advertised().isEmpty() ? advertise : choices.advertised();
+        seeds.apply(choices);
+        wallets.apply(choices.publicListen(), choices.publicUrl(), choices.https());
+        servesWallets = !choices.isOnlySetUp();
+    }
+
+    void keepValidatorKey() {
+        production.keepKey();
     }
 
     public boolean isProxied() {

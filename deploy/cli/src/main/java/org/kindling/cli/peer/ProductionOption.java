@@ -64,6 +64,17 @@ public final class ProductionOption {
     /** The wallet of {@code --validator} or, if that was moved away, its copy; then all other copies. */
     private List<Path> wallets = List.of();
 
+    private boolean isKeyKept;
+
+    void validateWith(Path wallet) {
+        validator = wallet;
+    }
+
+    /** For a start whose options are remembered: later ones find the key, also if its wallet is moved away. */
+    void keepKey() {
+        isKeyKept = true;
+    }
+
     /** Opens the key of the validator, if one is given; the caller closes it. */
     public Optional<ValidatorKey> openKey(Path data, CommandSpec command) {
         if (validator != null
@@ -95,7 +106,7 @@ public final class ProductionOption {
         if (Files.notExists(named)) {
             return List.of(kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)), named);
         }
-        boolean isLasting = isStored || command.commandLine().getParseResult().hasMatchedOption("--remember");
+        boolean isLasting = isStored || isKeyKept;
         Consumer<String> messages = new Printer(command)::message;
         if (kept.isCopyLost(named)) {
             if (!isTakingOver) {

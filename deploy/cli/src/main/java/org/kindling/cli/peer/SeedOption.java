@@ -64,6 +64,10 @@ public final class SeedOption {
                             + " sources of peers that would bypass the proxy.")
     private @Nullable String proxy;
 
+    void apply(PeerRun.Choices choices) {
+        isLan = choices.isLan().orElse(isLan);
+    }
+
     public SeedOptions seeds() {
         List<Seed> seeds = new ArrayList<>();
         if (isLan) {

@@ -1,4 +1,4 @@
-/** The commands that run a peer or query a running one. */
+/** Runs a peer, and has the commands that query a running one. */
 @NullMarked
 package org.kindling.cli.peer;
 

@@ -7,7 +7,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Adds to an error message where the value of an option comes from, if it was not typed.
@@ -21,16 +20,11 @@ public final class OptionOrigin {
     private OptionOrigin() {}
 
     /** Origins of the options that the message of a failed command mentions. */
-    public static String origins(String message, ParseResult parsed) {
-        ParseResult last = parsed;
-        while (last.hasSubcommand()) {
-            last = last.subcommand();
-        }
-        ParseResult command = last;
+    public static String origins(String message, CommandLine command) {
         return describe(
-                command.commandSpec().options().stream().filter(option -> mentions(message, option)),
-                command.commandSpec().commandLine(),
-                option -> !command.hasMatchedOption(option));
+                command.getCommandSpec().options().stream().filter(option -> mentions(message, option)),
+                command,
+                option -> !command.getParseResult().hasMatchedOption(option));
     }
 
     /** Origin and valid values of the option that could not be parsed. */

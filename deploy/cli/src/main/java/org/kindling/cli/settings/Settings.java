@@ -89,6 +89,15 @@ public final class Settings implements IDefaultValueProvider {
     private final Map<String, String> environment;
     private final Properties file;
     private final List<String> ignored;
+    private final @Nullable Loan loan;
+
+    /** See {@link BorrowedOptions}. */
+    private record Loan(CommandSpec borrower, List<String> chosen) {
+        boolean replaces(String option) {
+            return chosen.contains(option)
+                    || borrower.commandLine().getParseResult().hasMatchedOption(option);
+        }
+    }
 
     /**
      * The value of an option that is not on the command line.
@@ -105,13 +114,18 @@ public final class Settings implements IDefaultValueProvider {
     }
 
     public Settings(Map<String, String> environment, Properties file) {
-        this(environment, file, List.of());
+        this(environment, file, List.of(), null);
     }
 
-    private Settings(Map<String, String> environment, Properties file, List<String> ignored) {
+    private Settings(Map<String, String> environment, Properties file, List<String> ignored, @Nullable Loan loan) {
         this.environment = environment;
         this.file = file;
         this.ignored = ignored;
+        this.loan = loan;
+    }
+
+    Settings lentTo(CommandSpec borrower, List<String> chosen) {
+        return new Settings(environment, file, ignored, new Loan(borrower, chosen));
     }
 
     /** The settings with which a command runs. */
@@ -135,7 +149,7 @@ public final class Settings implements IDefaultValueProvider {
         }
         if (Files.isRegularFile(path) && !Files.isReadable(path)) {
             String warning = "no permission to read " + path.toAbsolutePath() + ", so its settings are ignored";
-            return new Settings(environment, new Properties(), List.of(warning));
+            return new Settings(environment, new Properties(), List.of(warning), null);
         }
         return new Settings(environment, Files.isReadable(path) ? SettingsFile.read(path) : new Properties());
     }
@@ -164,7 +178,7 @@ public final class Settings implements IDefaultValueProvider {
 
     /** The setting of an option, for a peer with this data directory. */
     public Optional<Setting> find(OptionSpec option, Supplier<Optional<Path>> directory) {
-        if (!isSettable(option)) {
+        if (!isSettable(option) || (loan != null && loan.replaces(name(option)))) {
             return Optional.empty();
         }
         for (String key : keys(option)) {
@@ -194,7 +208,7 @@ public final class Settings implements IDefaultValueProvider {
 
     /** The data directory of a command; known as soon as its command line has been read. */
     private Optional<Path> directory(CommandSpec command) {
-        OptionSpec data = command.findOption(DATA);
+        OptionSpec data = (loan == null ? command : loan.borrower()).findOption(DATA);
         return data.originalStringValues().stream()
                 .findFirst()
                 .or(() -> find(data).map(Setting::value))

@@ -74,7 +74,8 @@ public record StoredOptions(Path directory) {
         Properties stored = new Properties();
         for (OptionSpec option : peer.options()) {
             Object value = option.getValue();
-            boolean isSet = !option.originalStringValues().isEmpty()
+            boolean isSet = option.defaultValue() == null
+                    || !option.originalStringValues().isEmpty()
                     || Settings.of(peer).find(option).isPresent();
             if (!isStorable(option) || !isSet || value == null || (value.equals(false) && !option.negatable())) {
                 continue;

@@ -1,13 +1,17 @@
 package org.kindling.cli.peer;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
-import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
+import org.kindling.cli.option.HttpsOption;
 import org.kindling.cli.option.VerboseOption;
+import org.kindling.cli.settings.BorrowedOptions;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Printer;
@@ -15,43 +19,12 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.protocol.identity.Capsule;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** {@code kindling peer}: runs one peer. */
-@Service(Service.Kind.SINGLE)
-@Command(
-        name = "peer",
-        description = {
-            "Run a peer until Ctrl-C, SIGTERM or 'kindling stop'.",
-            "Started again on the same data directory, the peer resumes; it needs neither a tracker nor other peers for that."
-        },
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
-        footer = {
-            "  kindling peer --network village --tracker http://127.0.0.1:7070 --data me --validator village/validator-1.wallet",
-            "  kindling peer --join kindling:… --data me",
-            "  kindling peer --join kindling:… --data me --no-map-port",
-            "  kindling peer --join village.capsule --data me --listen 0.0.0.0:7000 --advertise 203.0.113.7:7000",
-            "  kindling peer --join kindling:… --data me --lan",
-            "  kindling peer --join kindling:… --data me --dns-seed seed.example",
-            "  kindling peer --join kindling:… --data me --tracker udp://tracker.example:6969 --listen 0.0.0.0:7000",
-            "  kindling peer --join kindling:… --data me --proxy socks5://127.0.0.1:9050",
-            "  kindling peer --data me                  resume",
-            "  kindling peer --data me --mine           resume as a miner",
-            "  kindling peer --validator my.wallet --tracker http://127.0.0.1:7070 --remember",
-            "  kindling peer                            resume with the remembered options",
-            "",
-            "The data directory keeps the network, the key, the port, known peers and how a peer with --listen auto"
-                    + " has joined; other options only with --remember. 'kindling options --data DIR' shows them, and forgets them with --forget."
-        })
-public final class PeerCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
+/** Runs a peer that remembers its options: the work and the options of {@code peer}, {@code init} and {@code join}. */
+public final class PeerRun {
     @Mixin
     private DirectoryOption directory;
 
@@ -72,18 +45,50 @@ public final class PeerCommand implements Runnable {
     @Option(names = "--json", description = "Print one JSON object when ready.")
     private boolean isJson;
 
-    private Function<RunningPeer, List<String>> firstSteps = peer -> List.of();
-    private boolean isOnlySetUp;
+    /**
+     * What a first start decides for its peer. The settings decide what is empty here.
+     *
+     * @param isOnlySetUp the peer stops once it is ready. It serves no wallets, whose port may be that of a service
+     */
+    public record Choices(
+            DirectoryOption directory,
+            Optional<String> listen,
+            Optional<Boolean> isMapping,
+            Optional<Boolean> isPunching,
+            List<String> advertised,
+            Optional<Boolean> isLan,
+            Optional<String> publicListen,
+            Optional<String> publicUrl,
+            HttpsOption https,
+            boolean isJson,
+            boolean isOnlySetUp) {}
 
-    /** @param steps runs before the peer is reported as ready, and returns lines to print for people */
-    public void then(Function<RunningPeer, List<String>> steps) {
-        firstSteps = steps;
+    /** The network of a first start. */
+    public sealed interface Network {
+        /** @param keys the directory with the network spec */
+        record Founded(Path keys, Path validator, List<String> trackers) implements Network {}
+
+        /** @param invitation as {@code --join} takes it */
+        record Joined(String invitation) implements Network {}
     }
 
-    /** Stops the peer once it was reported as ready. It serves no wallets, whose port may be that of a service. */
-    public void onlySetUp() {
-        isOnlySetUp = true;
-        service.withoutWallets();
+    private boolean isOnlySetUp;
+
+    /** Prepares the first start of a peer for a command that lacks most of these options. */
+    public static void first(
+            Network network, Choices choices, CommandSpec command, BiConsumer<PeerRun, CommandSpec> work) {
+        PeerRun peer = new PeerRun();
+        List<String> chosen =
+                network instanceof Network.Joined ? List.of("--join") : List.of("--network", "--validator");
+        new BorrowedOptions("kindling peer", command, chosen).use(peer, options -> {
+            peer.directory = choices.directory();
+            peer.isRemembering = true;
+            peer.isJson = choices.isJson();
+            peer.isOnlySetUp = choices.isOnlySetUp();
+            peer.listening.apply(choices);
+            peer.service.apply(network, choices);
+            work.accept(peer, options);
+        });
     }
 
     /** Fails if an option is wrong, or if the directory or a port cannot be used. Needs no network. */
@@ -93,15 +98,26 @@ public final class PeerCommand implements Runnable {
                 .options());
     }
 
-    @Override
-    public void run() {
+    /** @param typed the command whose command line may have options without an effect */
+    public void warnAboutIgnored(CommandSpec typed) {
+        service.warnAboutIgnored(typed);
+    }
+
+    /**
+     * Runs the peer until it is stopped.
+     *
+     * @param spec describes these options
+     * @param firstSteps runs before the peer is reported as ready, and returns lines to print for people
+     */
+    public void run(CommandSpec spec, Function<RunningPeer, List<String>> firstSteps) {
         verbosity.apply();
-        Printer printer = new Printer(spec);
-        service.warnAboutIgnored(spec);
+        if (isRemembering) {
+            service.keepValidatorKey();
+        }
         PeerOptions given = service.options(directory.directory());
         ListenOption.Choice choice = listening.choose(given, service.isProxied());
         try {
-            service.run(choice.options(), spec, peer -> ready(peer, choice, printer));
+            service.run(choice.options(), spec, peer -> ready(peer, choice, spec, firstSteps));
         } catch (CommandFailed e) {
             // After a late failure the next start is no longer the first.
             if (!choice.settings().isEmpty() && DirectoryProbe.hasRun(given.directory())) {
@@ -111,7 +127,12 @@ public final class PeerCommand implements Runnable {
         }
     }
 
-    private void ready(RunningPeer peer, ListenOption.Choice choice, Printer printer) {
+    private void ready(
+            RunningPeer peer,
+            ListenOption.Choice choice,
+            CommandSpec spec,
+            Function<RunningPeer, List<String>> firstSteps) {
+        Printer printer = new Printer(spec);
         StoredOptions stored = new StoredOptions(peer.directory());
         if (isRemembering) {
             stored.remember(spec, warning -> printer.message("warning: " + warning));

@@ -1,13 +1,13 @@
-package org.kindling.cli;
+package org.kindling.cli.start;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.Service;
+import org.kindling.cli.peer.PeerRun;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kindling join}: {@code peer --join} with stored options. */
+/** {@code kindling join}: runs the peer of an invited member, and remembers its options. */
 @Service(Service.Kind.SINGLE)
 @Command(
         name = "join",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Later starts need only: kindling peer"
         })
-final class JoinCommand implements Callable<Integer> {
+public final class JoinCommand implements Runnable {
     @Parameters(
             paramLabel = "INVITATION",
             description = "The invitation, or a file or text that contains it; - reads standard input.")
@@ -49,14 +49,14 @@ final class JoinCommand implements Callable<Integer> {
     private FirstStart start;
 
     @Override
-    public Integer call() {
+    public void run() {
         start.check();
         if (earlier != null) {
             copyKey(earlier, start.directory());
         }
         String own = ShellWord.of(start.directory());
-        return start.runPeer(
-                List.of("--join=" + invitation),
+        start.runPeer(
+                new PeerRun.Network.Joined(invitation),
                 peer -> start.isOnlySetUp()
                         ? List.of("")
                         : List.of(

@@ -1,40 +1,36 @@
-package org.kindling.cli;
+package org.kindling.cli.start;
 
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.ShutdownSignal;
-import org.kindling.cli.network.NetworkCreateCommand;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.HttpsOption;
 import org.kindling.cli.option.WaitOption;
-import org.kindling.cli.peer.PeerCommand;
+import org.kindling.cli.peer.PeerRun;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.Redaction;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.Fault;
-import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What {@code init} and {@code join} share: they run {@code kindling peer}, which stores its options. */
+/** What {@code init} and {@code join} share: they run a peer that remembers its options. */
 final class FirstStart {
     private static final Duration SET_UP_TIMEOUT = Duration.ofMinutes(2);
 
@@ -100,10 +96,7 @@ final class FirstStart {
 
     /** Rejects wrong options before anything is created. */
     void check() {
-        https.arguments();
-        if (!https.isGiven()) {
-            IgnoredOption.warn(command, "--accept-terms", "it belongs to --https NAME");
-        }
+        https.check();
     }
 
     Path directory() {
@@ -114,9 +107,11 @@ final class FirstStart {
         return publicListen != null || https.isGiven();
     }
 
-    /** Whether this start or an earlier one has named the address for other peers. */
-    boolean hasAddress() {
-        return listen != null || new StoredOptions(directory()).value("listen").isPresent();
+    /** Sets the address for other peers, unless this start or an earlier one has named it. */
+    void listenByDefault(String address) {
+        if (listen == null && new StoredOptions(directory()).value("listen").isEmpty()) {
+            listen = address;
+        }
     }
 
     boolean isOnlySetUp() {
@@ -129,64 +124,34 @@ final class FirstStart {
     }
 
     /**
-     * Runs the peer until it is stopped, and returns its exit code.
+     * Runs the peer until it is stopped.
      *
      * @param steps runs once the peer does, and returns what its user may do next
      */
-    int runPeer(List<String> arguments, Function<RunningPeer, List<String>> steps) {
-        List<String> line = peerLine(arguments);
-        CommandLine root = commandLine(line);
-        peer(root).then(isOnlySetUp ? running -> onceMember(running, steps.apply(running)) : steps);
-        return root.execute(line.toArray(String[]::new));
+    void runPeer(PeerRun.Network network, Function<RunningPeer, List<String>> steps) {
+        withPeer(network, (peer, options) -> {
+            Settings.of(options)
+                    .storedWarnings(options)
+                    .forEach(warning -> printer().message(Redaction.of("kindling: warning: " + warning)));
+            peer.warnAboutIgnored(command);
+            peer.run(options, isOnlySetUp ? running -> onceMember(running, steps.apply(running)) : steps);
+        });
     }
 
-    /** Fails if the peer could not start, as far as that shows without a network. */
-    void checkPeer(List<String> arguments) {
-        List<String> line = peerLine(arguments);
-        CommandLine root = commandLine(line);
-        root.parseArgs(line.toArray(String[]::new));
-        peer(root).check();
-    }
-
-    private PeerCommand peer(CommandLine root) {
-        PeerCommand peer = subcommand(root, "peer").getCommand();
-        if (isOnlySetUp) {
-            peer.onlySetUp();
-        }
-        return peer;
-    }
-
-    List<String> peerLine(List<String> arguments) {
-        List<String> line = new ArrayList<>(List.of("peer", "--remember"));
-        line.addAll(arguments);
-        if (!directory.isDefault()) {
-            line.add("--data=" + directory());
-        }
-        if (listen != null) {
-            line.add("--listen=" + listen);
-        }
-        advertised.forEach(address -> line.add("--advertise=" + address));
-        if (isMapping != null) {
-            line.add(isMapping ? "--map-port" : "--no-map-port");
-        }
-        if (isPunching != null) {
-            line.add(isPunching ? "--punch" : "--no-punch");
-        }
-        if (publicListen != null) {
-            line.add("--public-listen=" + publicListen);
-        }
-        line.addAll(https.arguments());
-
-        if (publicUrl != null) {
-            line.add("--public-url=" + publicUrl);
-        }
-        if (isLan != null) {
-            line.add("--lan=" + isLan);
-        }
-        if (isJson) {
-            line.add("--json");
-        }
-        return line;
+    void withPeer(PeerRun.Network network, BiConsumer<PeerRun, CommandSpec> work) {
+        PeerRun.Choices choices = new PeerRun.Choices(
+                directory,
+                Optional.ofNullable(listen),
+                Optional.ofNullable(isMapping),
+                Optional.ofNullable(isPunching),
+                advertised,
+                Optional.ofNullable(isLan),
+                Optional.ofNullable(publicListen),
+                Optional.ofNullable(publicUrl),
+                https,
+                isJson,
+                isOnlySetUp);
+        PeerRun.first(network, choices, command, work);
     }
 
     /** Rationale: later starts have no invitation. */
@@ -214,25 +179,7 @@ final class FirstStart {
         return Optional.of(view.membership().refusal().map(Fault::text).orElse("no validator has admitted it yet"));
     }
 
-    /** Runs {@code network create} without its output, and returns its exit code. */
-    int createNetwork(List<String> line, Founding founding) {
-        CommandLine root = commandLine(line).setOut(new PrintWriter(Writer.nullWriter(), true));
-        subcommand(subcommand(root, "network"), "create")
-                .<NetworkCreateCommand>getCommand()
-                .foundedBy(founding);
-        return root.execute(line.toArray(String[]::new));
-    }
-
     Printer printer() {
         return new Printer(command);
-    }
-
-    private static CommandLine subcommand(CommandLine parent, String name) {
-        return Objects.requireNonNull(parent.getSubcommands().get(name));
-    }
-
-    private CommandLine commandLine(List<String> line) {
-        CommandLine own = command.commandLine();
-        return Main.commandLineFor(line).setOut(own.getOut()).setErr(own.getErr());
     }
 }

@@ -1,4 +1,4 @@
-package org.kindling.cli;
+package org.kindling.cli.start;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.network.NetworkCreateCommand;
+import org.kindling.cli.network.NetworkFounder;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.file.RecoveryWords;
@@ -31,7 +31,7 @@ import org.kindling.protocol.ledger.Transaction;
  * What {@code init} adds to {@code network create}: the name of the treasury and, on a server, administrators whose
  * keys exist only as words.
  */
-final class Founding implements NetworkCreateCommand.Founders {
+final class Founding implements NetworkFounder.Admins {
     /** The signed transaction, until a peer has it. Rationale: a repeated start on a server has no key. */
     private static final String NAME_FILE = "treasury-name.tx";
 

@@ -1,15 +1,16 @@
-package org.kindling.cli;
+package org.kindling.cli.start;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.Service;
+import org.kindling.cli.network.NetworkFounder;
 import org.kindling.cli.network.UnitOption;
 import org.kindling.cli.option.DirectoryProbe;
+import org.kindling.cli.peer.PeerRun;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
@@ -22,10 +23,12 @@ import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code kindling init}: {@code network create} with the defaults for a club, then {@code peer}. */
+/** {@code kindling init}: founds a network with the rules for a club, and runs its first peer. */
 @Service(Service.Kind.SINGLE)
 @Command(
         name = "init",
@@ -44,9 +47,12 @@ import picocli.CommandLine.Parameters;
             "",
             "Later starts need only: kindling peer"
         })
-final class InitCommand implements Callable<Integer> {
+public final class InitCommand implements Runnable {
     private static final String FOUNDER_FILE = "founder.wallet";
     private static final String SERVER_ADDRESS = "0.0.0.0:7000";
+
+    @Spec
+    private CommandSpec spec;
 
     @Parameters(paramLabel = "NAME", description = "Name of the network: 1 to 32 letters, digits or hyphens.")
     private String name;
@@ -74,14 +80,12 @@ final class InitCommand implements Callable<Integer> {
     private UnitOption unit;
 
     @Override
-    public Integer call() {
+    public void run() {
         start.check();
         Path keys = out == null ? Path.of(name) : out;
-        List<String> trackerOptions =
-                trackers.stream().map(url -> "--tracker=" + url).toList();
-        List<String> peer = new ArrayList<>(trackerOptions);
-        if (!start.hasAddress() && (isOnServer || !DirectoryProbe.hasRun(start.directory()))) {
-            peer.add("--listen=" + (isOnServer ? SERVER_ADDRESS : "auto"));
+        PeerRun.Network network = new PeerRun.Network.Founded(keys, StakeNetwork.keyFile(keys, 1), trackers);
+        if (isOnServer || !DirectoryProbe.hasRun(start.directory())) {
+            start.listenByDefault(isOnServer ? SERVER_ADDRESS : "auto");
         }
         requireNoOtherNetwork(keys);
         boolean isNew = !Files.exists(keys.resolve(NetworkFiles.SPEC_FILE));
@@ -89,33 +93,16 @@ final class InitCommand implements Callable<Integer> {
             requireFitForServer(keys, isNew);
         }
         if (isNew) {
-            start.checkPeer(peer);
-            List<String> create = new ArrayList<>(List.of(
-                    "network",
-                    "create",
-                    "--profile=private",
-                    "--idle=1h",
-                    "--slot=500ms",
-                    "--quota=1MiB",
-                    "--reward=0",
-                    "--vote-reward=0",
-                    "--out=" + keys));
-            create.addAll(trackerOptions);
-            create.addAll(unit.arguments(/* defaultDecimals= */ 2));
-            create.addAll(List.of("--", name));
+            start.withPeer(network, (peer, options) -> peer.check());
             Founding founding = new Founding(isOnServer);
-            int exitCode = start.createNetwork(create, founding);
-            if (exitCode != ExitCode.OK.code()) {
-                return exitCode;
-            }
+            NetworkFounder.foundClub(new NetworkFounder.Club(name, keys, trackers, unit), founding, spec);
             founding.showWords(start.printer());
         } else if (isOnServer) {
             start.printer()
                     .message(
                             "the words of the administrators were shown at the first start; without them, found the club again with another --out and --data");
         }
-        peer.addAll(List.of("--network=" + keys, "--validator=" + StakeNetwork.keyFile(keys, 1)));
-        return start.runPeer(peer, running -> {
+        start.runPeer(network, running -> {
             Founding.nameTreasury(keys, running.node(), start);
             List<String> lines = new ArrayList<>(List.of(""));
             lines.addAll(dependence(running));

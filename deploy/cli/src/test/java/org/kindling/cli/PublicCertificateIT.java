@@ -66,7 +66,7 @@ final class PublicCertificateIT {
         Instant now = Instant.now();
         authority.issue(
                 directory, new Period(now.minus(Duration.ofDays(100)), now.minus(Duration.ofDays(10))), "localhost");
-        try (Kindling peer = start("--public-key=privkey.pem")) {
+        try (Kindling peer = start("--public-certificate-key=privkey.pem")) {
             peer.ready();
             awaitFinality();
             assertThat(peer.story()).contains("phones cannot connect, because the certificate expired");
@@ -105,7 +105,7 @@ final class PublicCertificateIT {
 
         Kindling.Said withoutKey = start().end();
         assertThat(withoutKey.exitCode()).isEqualTo(1);
-        assertThat(withoutKey.err()).contains("--public-key FILE");
+        assertThat(withoutKey.err()).contains("--public-certificate-key FILE");
 
         try (Kindling peer = start("--public-key=privkey.pem")) {
             assertThat(peer.ready().path("wallets").asText("")).isEmpty();

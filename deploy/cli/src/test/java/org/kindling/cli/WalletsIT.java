@@ -30,6 +30,7 @@ import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.light.FinalWatch;
@@ -45,7 +46,9 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.SignIn;
 import org.kindling.protocol.proof.WalletLink;
@@ -73,6 +76,13 @@ final class WalletsIT {
             pay(club, "Anna=1");
 
             assertThat(client.account(anna.address()).balance().units()).isEqualTo(2_650);
+            assertThatThrownBy(() -> client.send(Payload.Transfer.to(anna.address(), Amount.of(9_999))))
+                    .as("a refusal, which a public peer cannot prove")
+                    .isInstanceOf(OutcomeUnknownException.class)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            ProblemException.class,
+                            refused -> assertThat(refused.code()).isEqualTo("balance-too-low"));
             List<VerifiedClient.Final> all = payments(client, anna, Cursor.endOf(0), 2);
             assertThat(payments(client, anna, all.get(0).cursor(), 1)).containsExactly(all.get(1));
             assertThat(succeed(

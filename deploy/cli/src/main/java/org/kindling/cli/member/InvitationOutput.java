@@ -42,7 +42,8 @@ final class InvitationOutput {
 
     @Option(
             names = "--phone",
-            description = "Print it as a link for a phone, whose wallet then becomes the member; it starts no peer.")
+            description =
+                    "Print it as a wallet link for a phone, whose wallet then becomes the member; it starts no peer.")
     private boolean isForWallet;
 
     private record Result(

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "network",
         description =
-                "Create, upgrade, fork or move a network, verify which blocks are final, or recover a network that is stalled or split.",
+                "Create, upgrade, fork or move a network, verify which blocks are final, or end a stall or a split.",
         mixinStandardHelpOptions = true,
         subcommands = {
             NetworkCreateCommand.class,

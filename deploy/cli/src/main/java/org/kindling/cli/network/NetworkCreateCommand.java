@@ -27,14 +27,14 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code kindling network create}: writes the network spec and the keys of the founder, the validators and the
- * operators.
+ * arbiters.
  */
 @Command(
         name = "create",
         description = {
             "Create the rules and the keys of a new network.",
             "Writes the network spec (network.spec), the founder's wallet, and one wallet file for each of the first"
-                    + " validators and each operator."
+                    + " validators and each arbiter."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -120,7 +120,7 @@ public final class NetworkCreateCommand implements Runnable {
                             : "  has staked " + StakeNetwork.STAKE_UNITS + " units"));
         }
         for (int i = 0; i < keys.operators().size(); i++) {
-            printer.line("operator  " + StakeNetwork.operatorFile(out, i + 1) + "  "
+            printer.line("arbiter   " + StakeNetwork.operatorFile(out, i + 1) + "  "
                     + founded.address(keys.operators().get(i)) + "  owns " + NetworkFounder.OPERATOR_UNITS + " units");
         }
         ProfileOption.describe(network, out, keys.admins().size()).forEach(printer::line);
@@ -171,12 +171,13 @@ public final class NetworkCreateCommand implements Runnable {
         printInviteStep(network);
         Voting.Operators voters = network.voting().operators();
         if (!voters.keys().isEmpty()) {
-            printer.line("give each operator one of the operator files; if too many validators are lost for good, "
-                    + voters.needed() + " of " + voters.keys().size()
-                    + " operators together can recover the network: kindling network recover");
+            printer.line(
+                    "give each arbiter one of the files operator-N.wallet; if too many validators are lost for good, "
+                            + voters.needed() + " of " + voters.keys().size()
+                            + " arbiters together can exclude them: kindling network recover");
             if (network.membership().access() == MembershipRules.Access.COMMUNITY) {
                 printer.line(
-                        "only members write here, so make each operator one: kindling member promote FILE --role member --data DIR --admin-key "
+                        "only members write here, so make each arbiter one: kindling member promote FILE --role member --data DIR --admin-key "
                                 + ShellWord.of(out.resolve(NetworkKeys.FOUNDER_FILE)));
             }
         }

@@ -31,15 +31,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code kindling network recover}: operators sign, one after another, that a stalled network continues without lost
+ * {@code kindling network recover}: arbiters sign, one after another, that a stalled network continues without lost
  * validators.
  */
 @Command(
         name = "recover",
         aliases = "go-on",
         description = {
-            "Recover a network in which no block becomes final, by removing validators that are lost for good.",
-            "Takes effect once enough operators or administrators of the network have signed the same statement."
+            "Exclude validators that are lost for good, so that blocks become final again.",
+            "Takes effect once enough arbiters or administrators of the network have signed the same exclusion statement."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -49,9 +49,9 @@ import picocli.CommandLine.Spec;
             "  kindling network recover lost.json --operator op-2.wallet --data me",
             "  kindling network recover --admin-key club/founder.wallet --data me --wait final",
             "",
-            "The first command shows which validators do not vote. With the second, an operator signs that they are lost"
-                    + " for good, and sends the file to the next operator, who signs it with the third. A statement can be"
-                    + " signed only if the queried peer observes the same. Once enough operators have signed, that peer"
+            "The first command shows which validators do not vote. With the second, an arbiter signs that they are lost"
+                    + " for good, and sends the file to the next arbiter, who signs it with the third. A statement can be"
+                    + " signed only if the queried peer observes the same. Once enough arbiters have signed, that peer"
                     + " sends the statement to the network.",
             "",
             "Sign only if the validators are lost for good: validators that still run, but are disconnected from this part"
@@ -69,13 +69,13 @@ final class NetworkGoOnCommand implements Runnable {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "Statement signed by other operators; without it a new one is created.")
+            description = "Statement signed by other arbiters; without it a new one is created.")
     private @Nullable Path file;
 
     @Option(
             names = "--operator",
             paramLabel = "FILE|DIR",
-            description = "Wallet file or data directory of the operator who signs; without it nothing is signed.")
+            description = "Wallet file or data directory of the arbiter who signs; without it nothing is signed.")
     private @Nullable Path operator;
 
     @Option(
@@ -94,7 +94,7 @@ final class NetworkGoOnCommand implements Runnable {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description = "Write the statement for the next operator to this new file (default: stdout).")
+            description = "Write the statement for the next arbiter to this new file (default: stdout).")
     private @Nullable Path save;
 
     @Option(
@@ -218,9 +218,9 @@ final class NetworkGoOnCommand implements Runnable {
     }
 
     /**
-     * The statement, which the next operator can read as a file.
+     * The statement, which the next arbiter can read as a file.
      *
-     * @param missing operators that must still sign
+     * @param missing arbiters that must still sign
      * @param id of the transaction, once it is sent
      */
     private record Result(@JsonInline RecoveryStatement.Document statement, int missing, Optional<Hash> id) {}

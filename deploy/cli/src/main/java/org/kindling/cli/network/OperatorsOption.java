@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The operators of a new network, and how many of them must sign to recover it without lost validators. */
+/** The arbiters of a new network, and how many of them must sign to exclude lost validators. */
 public final class OperatorsOption {
     private static final String HOW_MANY = "--operators";
     private static final String NEEDED = "--operators-needed";
@@ -27,7 +27,7 @@ public final class OperatorsOption {
             defaultValue = "3",
             paramLabel = "N",
             converter = Operators.class,
-            description = "With --when-stalled operators: number of operators, each with its own key file"
+            description = "With --when-stalled operators: number of arbiters, each with its own key file"
                     + " (default: ${DEFAULT-VALUE}).")
     private int count;
 
@@ -35,7 +35,7 @@ public final class OperatorsOption {
             names = NEEDED,
             paramLabel = "N",
             converter = Operators.class,
-            description = "Number of operators that must sign a recovery (default: more than half).")
+            description = "Number of arbiters that must sign an exclusion (default: more than half).")
     private @Nullable Integer needed;
 
     /** Accepts the numbers that a network spec allows. */
@@ -47,9 +47,9 @@ public final class OperatorsOption {
     }
 
     /**
-     * Creates a key for each operator.
+     * Creates a key for each arbiter.
      *
-     * @param stake determines whether the network has operators
+     * @param stake determines whether the network has arbiters
      */
     public List<KeyPair> freshKeys(StakeOption stake) {
         if (stake.hasOperators()) {
@@ -59,14 +59,14 @@ public final class OperatorsOption {
             if (command.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
-                        option + " applies only to networks with operators; leave it out, or add --when-stalled "
+                        option + " applies only to networks with arbiters; leave it out, or add --when-stalled "
                                 + StakeOption.OPERATORS);
             }
         }
         return List.of();
     }
 
-    /** The operators as the network spec lists them. */
+    /** The arbiters as the network spec lists them. */
     public Voting.Operators terms(List<KeyPair> operators) {
         if (operators.isEmpty()) {
             return Voting.Operators.NONE;
@@ -75,7 +75,7 @@ public final class OperatorsOption {
         if (enough > operators.size()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    NEEDED + " is " + enough + ", but there are only " + Count.of(operators.size(), "operator")
+                    NEEDED + " is " + enough + ", but there are only " + Count.of(operators.size(), "arbiter")
                             + "; lower it, or raise " + HOW_MANY);
         }
         return new Voting.Operators(

@@ -24,11 +24,11 @@ import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Slot;
 
 /**
- * A statement of operators that some validators are lost for good, passed from one operator to the next as a JSON file.
+ * A statement of arbiters that some validators are lost for good, passed from one arbiter to the next as a JSON file.
  *
- * <p>Rationale: an operator can read it before signing.
+ * <p>Rationale: an arbiter can read it before signing.
  *
- * @param approvals signatures so far, in ascending order of the operators' keys
+ * @param approvals signatures so far, in ascending order of the arbiters' keys
  */
 public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval> approvals) {
     private static final String RESEND = "; ask its sender for a new copy";

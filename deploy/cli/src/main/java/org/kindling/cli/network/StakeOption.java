@@ -27,7 +27,7 @@ public final class StakeOption {
     private static final List<String> VOTING_FLAGS = List.of(
             "--when-stalled", "--operators", "--operators-needed", "--vote-reward", "--min-stake", "--unstake-delay");
 
-    /** The value of {@code --when-stalled} for a network with operators. */
+    /** The value of {@code --when-stalled} for a network with arbiters. */
     static final String OPERATORS = "operators";
 
     private static final Duration SLOT_MIN = Duration.ofMillis(500);
@@ -67,7 +67,7 @@ public final class StakeOption {
                 "What happens while a third of the stake or more is absent (default: ${DEFAULT-VALUE}):",
                 "wait: no block becomes final until enough validators are back.",
                 "leak: absent validators gradually lose their voting weight; a partitioned network may stay split.",
-                "operators: like wait, but operators can agree to continue without the absent validators; see 'kindling"
+                "operators: like wait, but arbiters can agree to continue without the absent validators; see 'kindling"
                         + " network recover'."
             })
     private Voting.Stall stall;

@@ -39,13 +39,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A network in which no block becomes final, as a running peer sees it: the last final block, the validators and the
- * operators.
+ * arbiters.
  *
- * <p>A validator counts as absent only if the peer has received no recent vote of it, or if the operator names it.
+ * <p>A validator counts as absent only if the peer has received no recent vote of it, or if the arbiter names it.
  *
  * @param validators those with the most stake, in descending order
  * @param isIsolated whether the peer has no links
- * @param isByAdministrators whether the administrators take the place of the operators
+ * @param isByAdministrators whether the administrators take the place of the arbiters
  */
 public record StuckNetwork(
         Where where,
@@ -88,7 +88,7 @@ public record StuckNetwork(
         }
     }
 
-    /** A network that its operators recover. */
+    /** A network whose arbiters can exclude validators. */
     public StuckNetwork(Where where, Voting.Operators operators, List<Validator> validators, boolean isIsolated) {
         this(where, operators, validators, isIsolated, /* isByAdministrators= */ false);
     }
@@ -96,7 +96,7 @@ public record StuckNetwork(
     /**
      * Queries the peer; fails if the network is not stalled.
      *
-     * @param admin the administrator who will sign; administrators also count if there are no operators
+     * @param admin the administrator who will sign; administrators also count if there are no arbiters
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     public static StuckNetwork seenBy(PeerOption peer, Optional<PublicKey> admin) {
@@ -112,7 +112,7 @@ public record StuckNetwork(
                                         terms.lastFinal(), terms.needed(), administrators(peer, admin)))
                         : finality.recovery())
                 .orElseThrow(() -> refused(
-                        "this network was created without operators, so it cannot continue without the absent validators: "
+                        "this network was created without arbiters, so it cannot continue without the absent validators: "
                                 + finality.summary().words()));
         requireStuck(finality.summary());
         StatusAnswer status = peer.read(PeerRoutes.STATUS);
@@ -162,7 +162,7 @@ public record StuckNetwork(
 
     /** What those who sign are called. */
     String signer() {
-        return isByAdministrators ? "administrator" : "operator";
+        return isByAdministrators ? "administrator" : "arbiter";
     }
 
     /** The option for their key. */
@@ -253,7 +253,7 @@ public record StuckNetwork(
                 .sorted()
                 .toList();
         if (absent.isEmpty()) {
-            throw refused("every validator votes again, so blocks will become final without a recovery");
+            throw refused("every validator votes again, so blocks will become final without an exclusion");
         }
         if (validators.stream().allMatch(Validator::isSilent)) {
             throw refused(
@@ -264,7 +264,7 @@ public record StuckNetwork(
     }
 
     /**
-     * Rejects a statement of another operator that this peer's observations do not confirm.
+     * Rejects a statement of another arbiter that this peer's observations do not confirm.
      *
      * @param lost validators that are lost for good, whatever this peer observes
      */
@@ -326,7 +326,7 @@ public record StuckNetwork(
                         () -> refused(key.hex() + " is not a validator of this network; GET /v1/finality lists them"));
     }
 
-    /** Rationale: otherwise the operators would sign a recovery after which still no block becomes final. */
+    /** Rationale: otherwise the arbiters would sign an exclusion after which still no block becomes final. */
     private void requireEnoughLeft(List<PublicKey> absent) {
         long left = stakeOf(validator -> !absent.contains(validator.key()));
         long voting = stakeOf(validator -> !absent.contains(validator.key()) && !validator.isSilent());
@@ -380,7 +380,7 @@ public record StuckNetwork(
     }
 
     /**
-     * Adds the signature of an operator. An operator that has signed before may submit the statement again once enough
+     * Adds the signature of an arbiter. An arbiter that has signed before may submit the statement again once enough
      * have signed.
      */
     public RecoveryStatement signed(RecoveryStatement recoveryStatement, KeyPair operator) {
@@ -402,7 +402,7 @@ public record StuckNetwork(
         return recoveryStatement;
     }
 
-    /** How many more operators must sign. */
+    /** How many more arbiters must sign. */
     public int missing(RecoveryStatement recoveryStatement) {
         return Math.max(0, operators.needed() - recoveryStatement.approvals().size());
     }

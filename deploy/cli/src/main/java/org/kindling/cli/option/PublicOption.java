@@ -40,10 +40,12 @@ public final class PublicOption {
             description = "Serve it with HTTPS and the certificates in this PEM file; read again when it changes.")
     private @Nullable Path certificate;
 
+    /** The first name is the one in stored options, which earlier releases also read. */
     @Option(
-            names = "--public-key",
+            names = {"--public-key", "--public-certificate-key"},
             paramLabel = "FILE",
-            description = "PEM file with the private key (default: the file of --public-certificate).")
+            description =
+                    "PEM file with the private key of the certificate (default: the file of --public-certificate).")
     private @Nullable Path key;
 
     @Option(
@@ -69,13 +71,13 @@ public final class PublicOption {
         require(
                 listen != null || https.isGiven() || url == null && certificate == null && proxies == null,
                 "the options --public-… need --public-listen HOST:PORT");
-        require(key == null || certificate != null, "--public-key needs --public-certificate FILE");
+        require(key == null || certificate != null, "--public-certificate-key needs --public-certificate FILE");
         require(
                 proxies == null || url != null,
                 "--public-proxy needs --public-url URL, the address of the proxy for wallets");
         require(
                 certificate == null || !https.isGiven(),
-                "--https obtains a certificate itself; leave out --public-certificate and --public-key. If they are"
+                "--https obtains a certificate itself; leave out --public-certificate and its key. If they are"
                         + " remembered: kindling options --forget public-certificate,public-key");
         Optional<AcmeOptions> acme = https.options();
         if (listen == null && acme.isEmpty()) {

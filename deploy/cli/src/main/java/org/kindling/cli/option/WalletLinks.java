@@ -31,11 +31,12 @@ public final class WalletLinks {
             WalletLink link = WalletLink.parse(text);
             if (link.peers().get(0).isLoopback()) {
                 printer.message(
-                        "warning: this link works only on this machine; for phones, start the peer with --public-listen 0.0.0.0:8080");
+                        "warning: this wallet link works only on this machine; for phones, start the peer with --public-listen 0.0.0.0:8080");
             }
             return link;
         } catch (MalformedException e) {
-            throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid link: " + e.getMessage(), e);
+            throw new CommandFailed(
+                    ExitCode.FAILED, "the peer answers with an invalid wallet link: " + e.getMessage(), e);
         }
     }
 
@@ -44,7 +45,7 @@ public final class WalletLinks {
         try {
             return WalletLink.parse(text)
                     .invitation()
-                    .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "this link has no invitation"));
+                    .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "this wallet link has no invitation"));
         } catch (MalformedException e) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }

@@ -61,7 +61,7 @@ public final class SeedOption {
             paramLabel = "URL",
             description =
                     "Connect through this SOCKS5 proxy only. Does not listen unless --listen is given, and does not use"
-                            + " sources of peers that would bypass the proxy.")
+                            + " sources of peers that would bypass the proxy. Not for 'kindling host', which is public.")
     private @Nullable String proxy;
 
     void apply(PeerRun.Choices choices) {

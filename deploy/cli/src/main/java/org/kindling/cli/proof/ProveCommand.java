@@ -145,7 +145,7 @@ public final class ProveCommand implements Runnable {
                     "nothing was written, because a reader would find: " + e.getMessage()
                             + (e instanceof ProofRefused refused
                                             && refused.reason() == ProofRefused.Reason.UNPROVEN_ADMINISTRATOR
-                                    ? ". If this peer is up to date, the join was not final before the exclusion, and only a wallet with a new link ('kindling wallet link') can verify transactions"
+                                    ? ". If this peer is up to date, the join was not final before the exclusion, and only a phone with a new wallet link ('kindling wallet link') can verify transactions"
                                     : ""),
                     e);
         }

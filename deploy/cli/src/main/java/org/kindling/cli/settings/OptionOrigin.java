@@ -40,7 +40,8 @@ public final class OptionOrigin {
     }
 
     private static boolean mentions(String message, OptionSpec option) {
-        return message.matches("(?s).*(?<![a-z-])" + Settings.name(option) + "(?![a-z-]).*");
+        return Settings.keys(option).stream()
+                .anyMatch(key -> message.matches("(?s).*(?<![a-z-])--" + key + "(?![a-z-]).*"));
     }
 
     private static String describe(Stream<OptionSpec> options, CommandLine command, Predicate<OptionSpec> isUntyped) {

@@ -15,14 +15,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "link",
         description = {
-            "Print the link that opens this network in the wallet of a phone.",
+            "Print the wallet link, which opens this network on a phone.",
             "It admits no new member; for that, use 'kindling invite create --phone'. A wallet that was unused for long gets newer peers and validators from it."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  kindling wallet link --qr --data me")
 final class WalletLinkCommand implements Runnable {
-    @Option(names = "--qr", description = "Also print the link as a QR code, unless --json is given.")
+    @Option(names = "--qr", description = "Also print the wallet link as a QR code, unless --json is given.")
     private boolean isQr;
 
     @Mixin

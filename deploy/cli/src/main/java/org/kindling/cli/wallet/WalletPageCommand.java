@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "page",
         description = {
             "Write the wallet for phones as static files, for any web server.",
-            "They are the same for every network. In a link, replace what stands before '#' with their URL.",
+            "They are the same for every network. In a wallet link, replace what stands before '#' with their URL.",
             "Serve them at a host name of their own: every page of the same host can read the members' keys."
         },
         mixinStandardHelpOptions = true,

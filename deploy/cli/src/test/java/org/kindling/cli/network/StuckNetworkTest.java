@@ -91,7 +91,7 @@ final class StuckNetworkTest {
         assertThat(second.recovery().isEnoughFor(STUCK.operators())).isTrue();
         assertThat(STUCK.signed(second, OPERATORS.get(2))).isEqualTo(second);
         assertRefused("already signed the statement", () -> STUCK.signed(first, OPERATORS.get(0)));
-        assertRefused("does not belong to an operator", () -> STUCK.signed(first, key(1)));
+        assertRefused("does not belong to an arbiter", () -> STUCK.signed(first, key(1)));
     }
 
     @Test
@@ -106,7 +106,7 @@ final class StuckNetworkTest {
         assertRefused(
                 "even without these validators", () -> network("village", 7, 1).requireObserved(statement, List.of()));
         assertRefused(
-                "not an operator of this network", () -> STUCK.requireObserved(statement.signedBy(key(1)), List.of()));
+                "not an arbiter of this network", () -> STUCK.requireObserved(statement.signedBy(key(1)), List.of()));
     }
 
     @Test

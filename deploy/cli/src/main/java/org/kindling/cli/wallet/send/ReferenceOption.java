@@ -15,8 +15,9 @@ final class ReferenceOption {
             names = "--reference",
             paramLabel = "TEXT",
             converter = Text.class,
-            description = "What the payment is for, at most 140 characters. Public and permanent; stored by a second"
-                    + " transaction with the same fee.")
+            description =
+                    "What the payment is for, at most 140 characters. Public and permanent. With --nonce, or under"
+                            + " version 1 of the rules, it takes a second transaction and a second fee.")
     private @Nullable String text;
 
     Optional<String> text() {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "join",
         description = {
             "Use an invitation to a community network for this wallet, which may then pay and store records.",
-            "In a private network this is not needed: there the peers are members."
+            "Peers and phones do not need this: they become members with 'kindling join', or by opening their invitation."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

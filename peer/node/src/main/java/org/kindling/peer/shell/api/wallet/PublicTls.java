@@ -52,7 +52,7 @@ final class PublicTls {
                         certificate.close();
                         return Future.failedFuture("'" + files.get().key()
                                 + "' has a certificate but no private key; name the file with the key, such as"
-                                + " privkey.pem, with --public-key FILE");
+                                + " privkey.pem, with --public-certificate-key FILE");
                     }
                     return Future.succeededFuture(Optional.of(new PublicTls(certificate, orders)));
                 });

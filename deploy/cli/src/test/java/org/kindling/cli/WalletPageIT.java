@@ -88,12 +88,16 @@ final class WalletPageIT {
         anna.isFinal("Coffee");
         anna.hasBalance("70.50 EUR");
         anna.inspect("home");
+        double top = anna.button("Pay").boundingBox().y;
 
         anna.page.context().setOffline(true);
         anna.preparePayment("Treasurer", "0.50", MARKUP);
         anna.tap("Pay 0.50 EUR");
         anna.sees("Waiting for a connection");
         anna.inspect("offline");
+        assertThat(anna.button("Pay").boundingBox().y)
+                .as("the place of a button, whatever the status says")
+                .isEqualTo(top);
         anna.page.context().setOffline(false);
         anna.isFinal(MARKUP);
         assertThat(club.at("me", "wallet", "balance", "Anna")).isEqualTo("70.00 EUR");

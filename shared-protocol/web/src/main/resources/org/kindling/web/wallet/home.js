@@ -87,6 +87,13 @@ export function homeScreen(wallet, onSwitch) {
   const owner = p('', 'quiet');
   const balance = p('', 'amount');
   const state = h('p', {role: 'status'});
+  const actions = h(
+    'div',
+    {class: 'row'},
+    button(t('pay'), () => open(payScreen(wallet)), 'main'),
+    button(t('receive'), () => open(receiveScreen(wallet))),
+    button(t('more'), () => open(moreScreen(wallet, onSwitch)))
+  );
   const warning = h('div', {class: 'stack'});
   const lines = h('ul', {class: 'list'});
   const empty = p(t('nothingYet'), 'quiet');
@@ -136,15 +143,9 @@ export function homeScreen(wallet, onSwitch) {
     title: wallet.client.charter.rules.name,
     onChange,
     content: [
-      h('section', {class: 'card'}, owner, balance, state),
+      // The status changes its height by itself; above the buttons it would move them away from under a finger.
+      h('section', {class: 'card stack'}, h('div', {}, owner, balance), actions, state),
       warning,
-      h(
-        'div',
-        {class: 'row'},
-        button(t('pay'), () => open(payScreen(wallet)), 'main'),
-        button(t('receive'), () => open(receiveScreen(wallet))),
-        button(t('more'), () => open(moreScreen(wallet, onSwitch)))
-      ),
       h('h2', {}, t('history')),
       lines,
       empty,

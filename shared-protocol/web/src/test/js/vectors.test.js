@@ -49,6 +49,19 @@ test('every kind of transaction has its id, its sender and its signature', () =>
   }
 });
 
+test('the wallet has words for every kind of transaction, or calls it another entry on purpose', () => {
+  const source = readFileSync(new URL('../../main/resources/org/kindling/web/wallet/deeds.js', import.meta.url), 'utf8');
+  const common = ['network', 'branch', 'sender', 'nonce', 'fee', 'expiry', 'signers'];
+  const others = ['inscription', 'newSecret', 'ready', 'recovery', 'stake', 'unstake', 'withdrawal'];
+  const kinds = named('transaction-').flatMap(name => {
+    const {body} = decode('Transaction', vector(name).bytes);
+    return Object.keys(body).filter(field => body[field] !== undefined && !common.includes(field));
+  });
+
+  assert.equal(kinds.length, named('transaction-').length);
+  assert.deepEqual(kinds.filter(kind => !source.includes(`body.${kind}`)).sort(), others);
+});
+
 test('specs, headers and certificates are read', () => {
   const types = {'network-spec': 'Spec', 'block-header': 'Header', certificate: 'Certificate'};
   for (const [start, type] of Object.entries(types)) {

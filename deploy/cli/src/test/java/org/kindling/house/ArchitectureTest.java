@@ -26,13 +26,22 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.cli.wallet.TxCommand;
 import org.kindling.client.PeerClient;
+import org.kindling.peer.boundary.Instruction;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PayloadCases;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.MessageCases;
 
@@ -159,9 +168,9 @@ final class ArchitectureTest {
     /** The default methods of these interfaces are for programs that were written for earlier versions. */
     @Test
     void visitorsHandleEveryKind() {
-        for (Class<?> cases : List.of(Payload.Cases.class, MessageCases.class)) {
+        for (Class<?> cases : List.of(Payload.Cases.class, MessageCases.class, Instruction.Cases.class)) {
             List<String> optional = Arrays.stream(cases.getMethods())
-                    .filter(Method::isDefault)
+                    .filter(method -> method.isDefault() && !method.isAnnotationPresent(Deprecated.class))
                     .map(Method::getName)
                     .toList();
             assertThat(optional).isNotEmpty();
@@ -175,6 +184,55 @@ final class ArchitectureTest {
         }
     }
 
+    @Test
+    void ourVisitorOfPayloadsHasNoDefaults() {
+        assertThat(PayloadCases.class.getMethods())
+                .filteredOn(Method::isDefault)
+                .extracting(Method::getName)
+                .containsExactly("ofVersion2");
+    }
+
+    /** Rationale: a chain of such tests lets a new kind pass unnoticed, which a switch or a visitor does not. */
+    @Test
+    void noClassTellsPayloadsApartByTheirClasses() {
+        assertThat(KINDLING)
+                .filteredOn(
+                        type -> !type.isEquivalentTo(Payloads.class) && !type.isEquivalentTo(PaymentReference.class))
+                .allSatisfy(type -> assertThat(testedKinds(type, Payload.class))
+                        .as(type.getName())
+                        .hasSizeLessThan(2));
+    }
+
+    /** A summary is a promised type and has no visitor. The listed ones get no line of their own. */
+    @Test
+    void txDescribesEveryKindOfPayload() {
+        Stream<String> plain = Stream.of("Transfer", "Join", "ChangeMember", "Ready", "RenewSecret", "Unknown");
+
+        assertThat(Stream.concat(plain, testedKinds(KINDLING.get(TxCommand.class), PayloadSummary.class).stream()))
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(PayloadSummary.class.getPermittedSubclasses())
+                        .map(Class::getSimpleName)
+                        .toList());
+    }
+
+    private static List<String> testedKinds(JavaClass tester, Class<?> sealed) {
+        return tester.getInstanceofChecks().stream()
+                .map(check -> check.getRawType())
+                .filter(kind -> kind.isAssignableTo(sealed))
+                .map(JavaClass::getSimpleName)
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void rulesKnowTheStateOnlyByItsMeaning() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.kindling.peer.core.chain.payload..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(EntryKind.class, Account.class));
+    }
+
     /** Rationale: a fork knows only the entries of the state that have a kind. The other classes decode addresses. */
     @Test
     void entriesOfTheStateGetTheirAddressesFromTheirKind() {
@@ -182,7 +240,7 @@ final class ArchitectureTest {
                 .that()
                 .resideInAPackage(CORE)
                 .and()
-                .haveNameNotMatching(".*\\.(EntryKind|Genesis|TrieLeaf|ValidatorHistory)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(Genesis|TrieLeaf|ValidatorHistory)(\\$.*)?")
                 .should()
                 .callConstructor(Address.class, Bytes.class));
     }

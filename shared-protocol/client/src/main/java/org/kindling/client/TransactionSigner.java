@@ -107,7 +107,7 @@ public final class TransactionSigner {
                 (int) network.branch(),
                 network.feePerKibMin(),
                 network.blockIntervalMillis().orElse(0L),
-                network.hasSecondRules());
+                network.hasReferences());
         AccountAnswer account = peer.account(wallet.address().text(network.addressPrefix()));
         Sender sender = account.keys()
                 .map(keys -> new Sender(
@@ -120,7 +120,7 @@ public final class TransactionSigner {
                 rules,
                 sender,
                 account.nextNonce(),
-                network.hasSecondRules()
+                network.expiresByTime()
                         ? expiryByTime(validFor)
                         : rules.expiry(peer.head().height(), validFor),
                 0);

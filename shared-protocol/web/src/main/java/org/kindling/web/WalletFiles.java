@@ -22,7 +22,7 @@ public final class WalletFiles {
     private static final String WORKER = "worker.js";
     private static final String PACKAGE =
             "addresses bytes client codec curve errors index keys mail members messages outbox peers proofs schema"
-                    + " text validators waiting wordlist words";
+                    + " state text validators waiting wordlist words";
     private static final String WALLET =
             "cosign creation database decisions deeds documents dom handover home language main migration more"
                     + " navigation origin pay receive recovery refusals retry sharing start storage tabs treasurer wallet"

@@ -28,12 +28,12 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Recovery;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.Invitation;
 import org.kindling.protocol.membership.MemberName;
@@ -129,7 +129,7 @@ final class AdminOption {
 
     private static Grant.Content content(NetworkSpec spec, PublicKey invitation, Terms terms, StatusAnswer status) {
         boolean isByTime = status.rules()
-                .filter(rules -> rules.version() >= RuleSet.SECOND_VERSION)
+                .filter(rules -> Feature.EXPIRY_BY_TIME.isIn(rules.version()))
                 .isPresent();
         long millis = terms.lifetime().toMillis();
         Height last = Height.of(

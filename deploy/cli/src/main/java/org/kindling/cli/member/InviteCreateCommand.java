@@ -16,6 +16,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberRole;
@@ -105,7 +106,7 @@ final class InviteCreateCommand implements Runnable {
     public void run() {
         output.check(printer);
         if (role == MemberRole.VALIDATOR_ADMIN) {
-            Sending.requireSecondRules(peer.read(PeerRoutes.NETWORK), "a key with both roles");
+            Sending.require(Feature.DUAL_ROLE, peer.read(PeerRoutes.NETWORK), "a key with both roles");
         }
         Duration lifetime = Durations.positive("--expires", expires);
         NetworkSpec spec = AdminOption.spec(peer);

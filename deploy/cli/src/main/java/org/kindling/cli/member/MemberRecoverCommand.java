@@ -27,6 +27,7 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.KeyRecovery;
@@ -92,7 +93,7 @@ final class MemberRecoverCommand implements Runnable {
         }
         KeyPair sender = admin.keys(peer).get(0);
         NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
-        Sending.requireSecondRules(network, "a recovery");
+        Sending.require(Feature.KEY_CHANGES, network, "a recovery");
         waiting.requireReachable(peer);
         String address = earlier.map(
                         known -> LedgerArguments.address(known.content().account(), network.addressPrefix()))

@@ -13,6 +13,7 @@ import org.kindling.cli.transaction.Sending;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.membership.MemberName;
@@ -59,7 +60,7 @@ final class MemberRenameCommand implements Runnable {
     public void run() {
         KeyPair sender = admin.keys(peer).get(0);
         Roster roster = Roster.of(peer, printer);
-        Sending.requireSecondRules(peer.read(PeerRoutes.NETWORK), "a new name");
+        Sending.require(Feature.RENAMING, peer.read(PeerRoutes.NETWORK), "a new name");
         waiting.requireReachable(peer);
         MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ false);
         PublicKey key = names.resolve(member);

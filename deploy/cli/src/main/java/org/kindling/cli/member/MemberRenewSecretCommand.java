@@ -15,6 +15,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.membership.NetworkSecret;
@@ -53,7 +54,7 @@ final class MemberRenewSecretCommand implements Runnable {
     @Override
     public void run() {
         KeyPair sender = admin.keys(peer).get(0);
-        Sending.requireSecondRules(peer.read(PeerRoutes.NETWORK), "a new secret");
+        Sending.require(Feature.SECRET_RENEWAL, peer.read(PeerRoutes.NETWORK), "a new secret");
         waiting.requireReachable(peer);
         requireAllGone(Roster.of(peer, printer));
         byte[] secret = new byte[NetworkSecret.SIZE];

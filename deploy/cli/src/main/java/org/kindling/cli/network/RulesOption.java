@@ -8,6 +8,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleSet;
 import picocli.CommandLine.ITypeConverter;
@@ -69,7 +70,7 @@ final class RulesOption {
 
     NetworkSpec applyTo(NetworkSpec network) {
         long idleMillis = idleMillis(idle, network.blockIntervalMillis());
-        if (idleMillis > 0 && version < RuleSet.SECOND_VERSION) {
+        if (idleMillis > 0 && !Feature.REST.isIn(version)) {
             throw new CommandFailed(ExitCode.USAGE, "version 1 of the rules has no rest; leave out --rules or " + IDLE);
         }
         if (idleMillis > 0 && !network.rules().needsValidators()) {
@@ -77,7 +78,7 @@ final class RulesOption {
         }
         long quotaBytes = quotaBytes(quota);
         if (quotaBytes > 0
-                && (version < RuleSet.SECOND_VERSION || !network.membership().isOn())) {
+                && (!Feature.QUOTA.isIn(version) || !network.membership().isOn())) {
             throw new CommandFailed(
                     ExitCode.USAGE, QUOTA + " needs version 2 of the rules, and --profile private or community");
         }
@@ -133,7 +134,7 @@ final class RulesOption {
     static String describeDisk(NetworkSpec network) {
         long megabytes = Math.max(1, Math.round(bytesAYear(network) / 1e6));
         boolean couldRest = network.rules().needsValidators()
-                && network.firstRules().isSecondOrLater()
+                && Feature.REST.isIn(network.firstRules())
                 && !network.firstRules().rests();
         return "about " + (megabytes < 2_000 ? megabytes + " MB" : Math.round(megabytes / 1e3) + " GB")
                 + " a year on each peer, without transactions"

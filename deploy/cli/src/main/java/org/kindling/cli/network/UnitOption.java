@@ -7,6 +7,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.NetworkSpec;
 import picocli.CommandLine.Option;
 
@@ -60,7 +61,7 @@ public final class UnitOption {
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "--unit, --decimals: " + e.getMessage(), e);
         }
-        if (!unit.equals(Unit.PLAIN) && !network.firstRules().isSecondOrLater()) {
+        if (!unit.equals(Unit.PLAIN) && !Feature.UNITS.isIn(network.firstRules())) {
             throw new CommandFailed(
                     ExitCode.USAGE, "earlier releases know no unit; leave out --rules, or --unit and --decimals");
         }

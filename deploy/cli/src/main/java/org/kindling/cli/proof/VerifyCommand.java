@@ -25,6 +25,8 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -99,8 +101,7 @@ public final class VerifyCommand implements Runnable {
             Optional<Hash> notarised) {
         static Deed of(TransactionBody body, Charter charter) {
             String prefix = charter.rules().addressPrefix();
-            Optional<Payload.Transfer> transfer =
-                    body.payload() instanceof Payload.Transfer paid ? Optional.of(paid) : Optional.empty();
+            Optional<Payload.Transfer> transfer = Payloads.transfer(body.payload());
             return new Deed(
                     body.id(),
                     FinalEvent.Kind.of(body.payload()),
@@ -111,9 +112,7 @@ public final class VerifyCommand implements Runnable {
                                     payment.to().text(prefix), payment.amount().units()))
                             .toList(),
                     transfer.flatMap(Payload.Transfer::reference),
-                    body.payload() instanceof Payload.Notarisation given
-                            ? Optional.of(given.document())
-                            : Optional.empty());
+                    Payloads.document(body.payload()));
         }
     }
 
@@ -188,13 +187,30 @@ public final class VerifyCommand implements Runnable {
 
     /** The name that a transaction gives a key. */
     private static Optional<String> name(PublicKey key, TransactionBody naming) {
-        Optional<String> stored = Optional.empty();
-        if (naming.payload() instanceof Payload.Join join && naming.sender().equals(key)) {
-            stored = Optional.of(join.credential().grant().content().name());
-        } else if (naming.payload() instanceof PayloadV2.Rename rename
-                && rename.member().equals(key)) {
-            stored = Optional.of(rename.name());
-        }
+        Payload payload = naming.payload();
+        Optional<String> stored = switch (PayloadKind.of(payload)) {
+            case JOIN ->
+                Payloads.credential(payload)
+                        .filter(any -> naming.sender().equals(key))
+                        .map(credential -> credential.grant().content().name());
+            case RENAME ->
+                Optional.of((PayloadV2.Rename) payload)
+                        .filter(rename -> rename.member().equals(key))
+                        .map(PayloadV2.Rename::name);
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    CHANGE_MEMBER,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    INHERIT -> Optional.empty();
+        };
         return stored.filter(name -> !name.isEmpty()).map(MemberName::shown);
     }
 

@@ -19,12 +19,12 @@ import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PayloadV2;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -63,7 +63,7 @@ final class Founding implements NetworkFounder.Admins {
     /** The spare administrator signs, so that the first payment of the treasury has the nonce 0. */
     @Override
     public void write(NetworkSpec network, List<KeyPair> admins, Path directory) {
-        if (network.firstRules().version() >= RuleSet.SECOND_VERSION) {
+        if (Feature.RENAMING.isIn(network.firstRules())) {
             Transaction naming = TransactionSigner.offline(network, admins.get(admins.size() - 1), 0, NAME_VALID)
                     .sign(new PayloadV2.Rename(admins.get(0).publicKey(), network.name()), Amount.ZERO);
             NewFile.write(directory.resolve(NAME_FILE), LedgerCodec.encode(naming), NewFile.PRIVATE);

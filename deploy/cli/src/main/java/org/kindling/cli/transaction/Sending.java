@@ -17,6 +17,7 @@ import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSender;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Feature;
 
 /** Submits signed transactions for a command. */
 public final class Sending {
@@ -54,12 +55,13 @@ public final class Sending {
         });
     }
 
-    /** Refuses what a network with version 1 of the rules cannot do. */
-    public static void requireSecondRules(NetworkAnswer network, String what) {
-        if (!network.hasSecondRules()) {
+    /** Refuses what the rules of a network cannot do yet. */
+    public static void require(Feature feature, NetworkAnswer network, String what) {
+        if (!feature.isIn(network.versionOfRules())) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            what + " needs version 2 of the rules; nothing was signed; " + Fault.RULES_TOO_OLD.remedy())
+                            what + " needs version " + feature.firstVersion() + " of the rules; nothing was signed; "
+                                    + Fault.RULES_TOO_OLD.remedy())
                     .because(Fault.RULES_TOO_OLD.slug());
         }
     }

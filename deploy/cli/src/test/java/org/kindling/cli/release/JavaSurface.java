@@ -34,6 +34,9 @@ final class JavaSurface {
     /** Written by protoc, and different with each of its versions. */
     private static final String GENERATED = "org.kindling.protocol.schema";
 
+    /** No signature of a promised type may name a type of this package. */
+    private static final String INTERNAL = "org.kindling.protocol.internal.";
+
     private static final String OPEN = "open to subtypes";
     private static final Pattern OWN_TYPE = Pattern.compile("org\\.kindling\\.[\\w.$]*\\w");
     private static final Pattern PACKAGE = Pattern.compile("\\b([a-z]\\w*\\.)+(?=[A-Z])");
@@ -48,11 +51,16 @@ final class JavaSurface {
     static Surface describe(Set<String> released) throws IOException, ClassNotFoundException {
         JavaSurface java = new JavaSurface();
         Stream.concat(ROOTS.stream(), ClassFiles.of(Fault.class, "org.kindling.protocol").stream())
-                .forEach(root -> java.waiting.add(root.getName()));
+                .map(Class::getName)
+                .filter(name -> !name.startsWith(INTERNAL))
+                .forEach(java.waiting::add);
         java.waiting.addAll(released);
         Set<String> seen = new HashSet<>();
         while (!java.waiting.isEmpty()) {
             String name = java.waiting.remove();
+            if (name.startsWith(INTERNAL)) {
+                throw new AssertionError("a promised signature names " + name);
+            }
             if (seen.add(name) && !name.startsWith(GENERATED) && exists(name)) {
                 java.add(Class.forName(name, false, Fault.class.getClassLoader()));
             }

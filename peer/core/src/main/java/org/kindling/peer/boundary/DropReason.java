@@ -1,9 +1,8 @@
 package org.kindling.peer.boundary;
 
-import java.time.Instant;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.TransactionBody;
 
 /**
  * Why a transaction submitted here was dropped.
@@ -17,10 +16,7 @@ public record DropReason(Fault fault, long nonce, Height expiry) {
     public String text() {
         return switch (fault) {
             case NONCE_USED -> "nonce " + nonce + " of its sender was used by another transaction";
-            case TRANSACTION_EXPIRED ->
-                expiry.value() < TransactionBody.TIME_MIN
-                        ? "it expired at height " + expiry
-                        : "it expired at " + Instant.ofEpochMilli(expiry.value());
+            case TRANSACTION_EXPIRED -> "it expired at " + Expiry.of(expiry.value());
             case CONFLICTING_TRANSACTION ->
                 "it was replaced by one with a higher fee or an earlier expiry that also has nonce " + nonce;
             case BALANCE_TOO_LOW -> "the balance of its sender is too low";

@@ -19,12 +19,10 @@ import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.nat.Reachability;
-import org.kindling.peer.core.chain.state.Bond;
-import org.kindling.peer.core.chain.state.KeyTransactions;
-import org.kindling.peer.core.chain.state.MemberTransactions;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.Quota;
-import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.link.WalletUrls;
 import org.kindling.peer.core.membership.MemberForecasts;
@@ -48,6 +46,7 @@ import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -227,9 +226,9 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Optional<Fault> joinFault(PublicKey joining, Credential credential) {
-        return new MemberTransactions(spec())
+        return new MemberRules(spec())
                 .joinFault(
-                        components.chain.stateNow()::account,
+                        components.chain.stateNow(),
                         joining,
                         credential,
                         components.chain.height().next());
@@ -249,8 +248,8 @@ final class CurrentPeerView implements PeerView {
         return new OwnValidator(
                 key,
                 Amount.of(lately.stakeOf(key)),
-                Bond.units(account(Bond.founding(key))),
-                StakeTransfer.isGuilty(this::account, key),
+                components.chain.state().bonded(Bond.founding(key)),
+                components.chain.state().isGuilty(key),
                 share,
                 ownVotes.hasDoppelganger(),
                 components.clock.isOff() || ownVotes.isClockDisputed(),
@@ -266,15 +265,16 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public MemberKey memberKey(PublicKey key) {
-        Members.Status status = Members.status(this::account, key);
-        boolean isWithdrawn = Members.isWithdrawn(this::account, key);
+        StateView state = components.chain.state();
+        MemberEntry status = state.member(key);
+        boolean isWithdrawn = state.isWithdrawn(key);
         return new MemberKey(
                 status.role(),
                 status.sequence(),
-                isWithdrawn ? 0 : Members.uses(this::account, key),
+                isWithdrawn ? 0 : state.uses(key),
                 isWithdrawn,
-                Members.isAwaited(this::account, key),
-                Members.noticeDueMillis(this::account, key));
+                state.isAwaited(key),
+                state.noticeDueMillis(key));
     }
 
     @Override
@@ -284,12 +284,12 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Optional<KeyStatus> keys(Address account) {
-        return KeyTransactions.status(components.chain.stateNow()::account, account);
+        return components.chain.stateNow().keys(account);
     }
 
     @Override
     public OptionalLong freeBytes(PublicKey sender) {
-        return Quota.left(components.chain.stateNow()::account, sender);
+        return Quota.left(components.chain.stateNow(), sender);
     }
 
     @Override

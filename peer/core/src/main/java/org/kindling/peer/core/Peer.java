@@ -20,8 +20,9 @@ import org.kindling.protocol.Check;
  *
  * <p>Components, from the network inwards: {@code session} (handshake, limits, penalties), {@code discovery} (peers to
  * dial), {@code gossip} (relay), {@code validation} (signatures), {@code mempool} (waiting transactions), {@code chain}
- * and {@code consensus} (valid blocks, fork choice), {@code sync} (missing blocks). They do not know each other; the
- * handlers in {@code link}, {@code membership}, {@code transaction}, {@code block} and {@code voting} connect them.
+ * and {@code consensus} (valid blocks, fork choice), {@code sync} (missing blocks). One may read another, but
+ * never in a cycle; the handlers in {@code link}, {@code membership}, {@code transaction}, {@code block} and {@code
+ * voting} pass events from one to the next.
  */
 public final class Peer implements Actor {
 

@@ -6,6 +6,7 @@ import org.kindling.api.member.AccessRules;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.RuleSet;
 
 /**
@@ -41,9 +42,34 @@ public record NetworkAnswer(
      */
     public record Fork(NetworkId network, long height, Hash block, long partsMissing) {}
 
-    /** Whether keys can change, transactions expire by time, and payments contain their references. */
+    /**
+     * Whether keys can change, transactions expire by time, and payments contain their references.
+     *
+     * @deprecated ask for the feature: {@link #canChangeKeys}, {@link #expiresByTime} or {@link #hasReferences}
+     */
+    @Deprecated
     public boolean hasSecondRules() {
-        return rulesVersion.orElse(1) >= RuleSet.SECOND_VERSION;
+        return canChangeKeys();
+    }
+
+    /** Whether an account can change its signers. */
+    public boolean canChangeKeys() {
+        return Feature.KEY_CHANGES.isIn(versionOfRules());
+    }
+
+    /** Whether the expiry of a transaction can be a time. */
+    public boolean expiresByTime() {
+        return Feature.EXPIRY_BY_TIME.isIn(versionOfRules());
+    }
+
+    /** Whether a payment can contain its reference. */
+    public boolean hasReferences() {
+        return Feature.REFERENCES.isIn(versionOfRules());
+    }
+
+    /** The version of the rules in use; a peer of an earlier release names none, and has version 1. */
+    public int versionOfRules() {
+        return rulesVersion.orElse(RuleSet.FIRST.version());
     }
 
     /** How people write amounts; a peer of an earlier release names no unit. */

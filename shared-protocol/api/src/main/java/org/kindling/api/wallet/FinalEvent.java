@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
 
 /**
  * A final transaction, or without one the position up to which a stream has sent all.
@@ -30,23 +30,14 @@ public record FinalEvent(
         ADMINISTRATION;
 
         public static Kind of(Payload payload) {
-            if (payload instanceof Payload.Transfer) {
-                return PAYMENT;
-            }
-            if (payload instanceof Payload.Notarisation) {
-                return NOTARISATION;
-            }
-            if (payload instanceof Payload.Inscription) {
-                return INSCRIPTION;
-            }
-            if (payload instanceof Payload.Stake
-                    || payload instanceof Payload.Unstake
-                    || payload instanceof Payload.Withdrawal) {
-                return STAKE;
-            }
-            return payload instanceof PayloadV2.SetKeys || payload instanceof PayloadV2.RecoverKeys
-                    ? KEYS
-                    : ADMINISTRATION;
+            return switch (PayloadKind.of(payload)) {
+                case TRANSFER -> PAYMENT;
+                case NOTARISATION -> NOTARISATION;
+                case INSCRIPTION -> INSCRIPTION;
+                case STAKE, UNSTAKE, WITHDRAWAL -> STAKE;
+                case SET_KEYS, RECOVER_KEYS -> KEYS;
+                case EXCLUSION, JOIN, CHANGE_MEMBER, READY, RENEW_SECRET, RENAME, INHERIT -> ADMINISTRATION;
+            };
         }
     }
 

@@ -55,7 +55,7 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
         }
 
         private Bytes leaf() {
-            return Hash.sha256(PayloadV2Codec.toSchema(this).toByteArray()).bytes();
+            return Hash.sha256(InheritanceCodec.toSchema(this).toByteArray()).bytes();
         }
     }
 

@@ -23,23 +23,19 @@ import org.kindling.protocol.schema.CheckpointMessage;
 import org.kindling.protocol.schema.FounderMessage;
 import org.kindling.protocol.schema.NetworkSpecMessage;
 import org.kindling.protocol.schema.OperatorsMessage;
-import org.kindling.protocol.schema.PaymentMessage;
 import org.kindling.protocol.schema.ProofOfWorkRulesMessage;
 import org.kindling.protocol.schema.RecoveryContentMessage;
 import org.kindling.protocol.schema.RecoveryMessage;
 import org.kindling.protocol.schema.SignedSealMessage;
-import org.kindling.protocol.schema.StakeMessage;
 import org.kindling.protocol.schema.StakeRulesMessage;
 import org.kindling.protocol.schema.StakingMessage;
 import org.kindling.protocol.schema.TransactionBodyMessage;
 import org.kindling.protocol.schema.TransactionMessage;
-import org.kindling.protocol.schema.TransferMessage;
 import org.kindling.protocol.schema.TwoVotesMessage;
 import org.kindling.protocol.schema.UnitMessage;
 import org.kindling.protocol.schema.VoteContentMessage;
 import org.kindling.protocol.schema.VoteMessage;
 import org.kindling.protocol.schema.VotingMessage;
-import org.kindling.protocol.schema.WithdrawalMessage;
 import org.kindling.protocol.schema.WorkSealMessage;
 
 /**
@@ -196,75 +192,6 @@ public final class LedgerCodec {
         return body.payload().fold(new PayloadWriter(out)).build();
     }
 
-    private record PayloadWriter(TransactionBodyMessage.Builder out)
-            implements Payload.Cases<TransactionBodyMessage.Builder> {
-        @Override
-        public TransactionBodyMessage.Builder transfer(Payload.Transfer transfer) {
-            TransferMessage.Builder list = TransferMessage.newBuilder();
-            for (Payment payment : transfer.payments()) {
-                list.addPayments(PaymentMessage.newBuilder()
-                        .setTo(bytes(payment.to().bytes()))
-                        .setAmount(payment.amount().units()));
-            }
-            transfer.reference().ifPresent(list::setReference);
-            return out.setTransfer(list);
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder inscription(Payload.Inscription inscription) {
-            return out.setInscription(bytes(inscription.content()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder notarisation(Payload.Notarisation notarisation) {
-            return out.setNotarisation(bytes(notarisation.document().bytes()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder stake(Payload.Stake stake) {
-            return out.setStake(stake(stake.validator(), stake.amount()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder unstake(Payload.Unstake unstake) {
-            return out.setUnstake(stake(unstake.validator(), unstake.amount()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder goOn(Payload.GoOn goOn) {
-            return out.setRecovery(toSchema(goOn.recovery()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder join(Payload.Join join) {
-            return out.setJoin(MembershipCodec.toSchema(join.credential()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder changeMember(Payload.ChangeMember change) {
-            return out.setMemberChange(MembershipCodec.toSchema(change.change()));
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder ofVersion2(PayloadV2 payload) {
-            return PayloadV2Codec.write(payload, out);
-        }
-
-        private static StakeMessage.Builder stake(PublicKey validator, Amount amount) {
-            return StakeMessage.newBuilder()
-                    .setValidator(bytes(validator.bytes()))
-                    .setAmount(amount.units());
-        }
-
-        @Override
-        public TransactionBodyMessage.Builder withdrawal(Payload.Withdrawal withdrawal) {
-            return out.setWithdrawal(WithdrawalMessage.newBuilder()
-                    .setValidator(bytes(withdrawal.validator().bytes()))
-                    .setUnstaked(withdrawal.unstaked().value())
-                    .setAmount(withdrawal.amount().units()));
-        }
-    }
-
     /** A header as part of a larger message. */
     public static BlockHeaderMessage toSchema(BlockHeader.Fields fields) {
         return fields.seal().fold(new SealWriter(toSchemaWithoutSeal(fields))).build();
@@ -339,7 +266,7 @@ public final class LedgerCodec {
         if (!spec.firstRules().equals(RuleSet.FIRST)) {
             out.setFirstRules(RuleChangeCodec.toSchema(spec.firstRules()));
         }
-        spec.inheritance().map(PayloadV2Codec::toSchema).ifPresent(out::setOrigin);
+        spec.inheritance().map(InheritanceCodec::toSchema).ifPresent(out::setOrigin);
         if (!spec.unit().equals(Unit.PLAIN)) {
             out.setUnit(UnitMessage.newBuilder()
                     .setSymbol(spec.unit().symbol())

@@ -311,7 +311,7 @@ public final class LedgerReader {
                 in.hasVoting() ? voting(in.getVoting()) : Voting.NOBODY,
                 in.hasMembership() ? MembershipCodec.rules(in.getMembership()) : MembershipRules.OPEN,
                 in.hasFirstRules() ? RuleChangeCodec.rules(in.getFirstRules()) : RuleSet.FIRST,
-                in.hasOrigin() ? Optional.of(PayloadV2Codec.inheritance(in.getOrigin())) : Optional.empty(),
+                in.hasOrigin() ? Optional.of(InheritanceCodec.inheritance(in.getOrigin())) : Optional.empty(),
                 new Unit(in.getUnit().getSymbol(), in.getUnit().getDecimals()));
     }
 
@@ -410,7 +410,7 @@ public final class LedgerReader {
                         in.getRename().getName());
             case NEW_SECRET -> new PayloadV2.RenewSecret(new NetworkSecret(bytes(in.getNewSecret())));
             case INHERIT ->
-                PayloadV2Codec.inherit(
+                InheritanceCodec.inherit(
                         in.getInherit(), payments(in.getInherit().getPart().getBalancesList(), in.getFee()));
             case PAYLOAD_NOT_SET -> throw new MalformedException(Fault.OUT_OF_RANGE, "a transaction without payload");
         };

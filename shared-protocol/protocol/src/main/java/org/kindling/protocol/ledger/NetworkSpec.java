@@ -151,7 +151,9 @@ public record NetworkSpec(
                 RuleSet.LATEST_VERSION);
         Check.argument(!firstRules.rests() || rules.needsValidators(), "a network with proof of work cannot rest");
         Check.argument(firstRules.quotaBytes() == 0 || membership.isOn(), "a quota needs a network with members");
-        Check.argument(inheritance.isEmpty() || firstRules.isSecondOrLater(), "a fork needs version 2 of the rules");
+        Check.argument(
+                inheritance.isEmpty() || firstRules.version() >= RuleSet.SECOND_VERSION,
+                "a fork needs version 2 of the rules");
         Amount supply = voting.stake();
         for (int i = 0; i < allocations.size(); i++) {
             supply = supply.plus(allocations.get(i).amount());

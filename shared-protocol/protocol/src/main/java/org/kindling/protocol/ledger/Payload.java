@@ -1,6 +1,5 @@
 package org.kindling.protocol.ledger;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
@@ -10,7 +9,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MembershipCodec;
-import org.kindling.protocol.schema.TransactionBodyMessage;
 
 /** The operation of a transaction, apart from its fee. */
 public sealed interface Payload
@@ -248,7 +246,7 @@ public sealed interface Payload
      * One method per kind of payload.
      *
      * <p>Programs written for earlier versions get the kinds that they do not know as an {@link Inscription} of their
-     * encoding. {@code ArchitectureTest} checks that all classes here implement every method.
+     * encoding.
      */
     interface Cases<R> {
         R transfer(Transfer transfer);
@@ -273,12 +271,38 @@ public sealed interface Payload
             return inscription(new Inscription(Bytes.wrap(MembershipCodec.encode(change.change()))));
         }
 
+        default R setKeys(PayloadV2.SetKeys payload) {
+            return ofVersion2(payload);
+        }
+
+        default R recoverKeys(PayloadV2.RecoverKeys payload) {
+            return ofVersion2(payload);
+        }
+
+        default R ready(PayloadV2.Ready payload) {
+            return ofVersion2(payload);
+        }
+
+        default R renewSecret(PayloadV2.RenewSecret payload) {
+            return ofVersion2(payload);
+        }
+
+        default R rename(PayloadV2.Rename payload) {
+            return ofVersion2(payload);
+        }
+
+        default R inherit(PayloadV2.Inherit payload) {
+            return ofVersion2(payload);
+        }
+
+        /**
+         * Gets each kind of version 2 whose own method is not implemented.
+         *
+         * @deprecated it hides six kinds from the compiler; implement their methods
+         */
+        @Deprecated
         default R ofVersion2(PayloadV2 payload) {
-            byte[] encoded = PayloadV2Codec.write(payload, TransactionBodyMessage.newBuilder())
-                    .build()
-                    .toByteArray();
-            return inscription(new Inscription(
-                    Bytes.wrap(Arrays.copyOf(encoded, Math.min(encoded.length, Inscription.BYTES_MAX)))));
+            return inscription(PayloadWriter.asInscription(payload));
         }
     }
 }

@@ -8,7 +8,10 @@ import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.NetworkSecret;
 
-/** The payloads that version 2 of the rules adds. */
+/**
+ * The payloads that version 2 of the rules added. They keep this home because their names are released; later kinds
+ * belong to {@link Payload} itself.
+ */
 public sealed interface PayloadV2 extends Payload {
     /** Changes who controls the sender's account, and ends a recovery that is not due yet. */
     record SetKeys(AccountKeys keys) implements PayloadV2 {
@@ -16,16 +19,36 @@ public sealed interface PayloadV2 extends Payload {
         public boolean isFree() {
             return false;
         }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.setKeys(this);
+        }
     }
 
     /** Starts the delay after which an account has other signers. */
-    record RecoverKeys(KeyRecovery recovery) implements PayloadV2 {}
+    record RecoverKeys(KeyRecovery recovery) implements PayloadV2 {
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.recoverKeys(this);
+        }
+    }
 
     /** The first sign of life of a validator that was appointed, from which on it counts. */
-    record Ready() implements PayloadV2 {}
+    record Ready() implements PayloadV2 {
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.ready(this);
+        }
+    }
 
     /** Replaces the secret by which trackers know a private network; an administrator is the sender. */
-    record RenewSecret(NetworkSecret secret) implements PayloadV2 {}
+    record RenewSecret(NetworkSecret secret) implements PayloadV2 {
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.renewSecret(this);
+        }
+    }
 
     /**
      * An administrator gives a member another name.
@@ -35,6 +58,11 @@ public sealed interface PayloadV2 extends Payload {
     record Rename(PublicKey member, String name) implements PayloadV2 {
         public Rename {
             Grant.requireName(name);
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.rename(this);
         }
     }
 
@@ -56,6 +84,11 @@ public sealed interface PayloadV2 extends Payload {
         public Amount units() {
             return part.units();
         }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.inherit(this);
+        }
     }
 
     @Override
@@ -66,10 +99,5 @@ public sealed interface PayloadV2 extends Payload {
     @Override
     default boolean isFree() {
         return true;
-    }
-
-    @Override
-    default <R> R fold(Cases<R> cases) {
-        return cases.ofVersion2(this);
     }
 }

@@ -51,7 +51,12 @@ public record RuleSet(int version, long idleMillis, long quotaBytes) {
         return idleMillis > 0;
     }
 
-    /** Whether the additions of {@link #SECOND_VERSION} apply. */
+    /**
+     * Whether the additions of {@link #SECOND_VERSION} apply.
+     *
+     * @deprecated it names no feature; a peer's answer about its network has a method for each that programs need
+     */
+    @Deprecated
     public boolean isSecondOrLater() {
         return version >= SECOND_VERSION;
     }

@@ -16,7 +16,7 @@ import org.kindling.protocol.identity.NetworkId;
  * @param branch the rule set of that network, changed at every upgrade that splits the rules
  * @param nonce the number of transactions the sender has sent before
  * @param fee paid to the producer of the block that includes it
- * @param expiry the last height at which it may be included, or the last time ({@link #TIME_MIN})
+ * @param expiry the last height at which it may be included, or the last time; see {@link #validUntil}
  * @param payload the operation; payments and fee together are at most {@link Amount#MAX}
  * @param signers the keys that sign for the sender's account; empty if its first key does. Rationale: the signatures
  *     can be verified without the state, and no other ones make a valid block invalid
@@ -48,6 +48,11 @@ public record TransactionBody(
     public TransactionBody(
             NetworkId network, int branch, PublicKey sender, long nonce, Amount fee, Height expiry, Payload payload) {
         this(network, branch, sender, nonce, fee, expiry, payload, Optional.empty());
+    }
+
+    /** What {@link #expiry} means. */
+    public Expiry validUntil() {
+        return Expiry.of(expiry.value());
     }
 
     /** Whether {@link #expiry} is a time. */

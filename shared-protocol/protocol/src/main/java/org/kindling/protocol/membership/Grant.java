@@ -8,6 +8,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -33,7 +34,7 @@ public record Grant(Content content, List<Recovery.Approval> approvals) {
      * @param invitation the invitation key, whose private part only invited people have
      * @param role the role of the new members
      * @param uses the number of members it admits
-     * @param last the last height at which it admits members, or the last time ({@link #TIME_MIN})
+     * @param last the last height at which it admits members, or the last time; see {@link #validUntil}
      * @param name whom it is for, as the administrator wrote it; may be empty
      */
     public record Content(
@@ -41,6 +42,11 @@ public record Grant(Content content, List<Recovery.Approval> approvals) {
         public Content {
             Check.argument(uses >= 1 && uses <= USES_MAX, "%s uses are outside 1..%s", uses, USES_MAX);
             requireName(name);
+        }
+
+        /** What {@link #last} means. */
+        public Expiry validUntil() {
+            return Expiry.of(last.value());
         }
 
         /** Signs the content as an administrator. */

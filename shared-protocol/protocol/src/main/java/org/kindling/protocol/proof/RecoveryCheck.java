@@ -12,7 +12,7 @@ import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.proof.ProofRefused.Reason;
@@ -46,7 +46,7 @@ record RecoveryCheck(Charter charter, ValidatorStep.Recovered step) {
                     join.isBelow(anchor.target())
                             && join.header().timeMillis()
                                     < charter.rules().beginOf(step.slot().plus(1))
-                            && join.body().payload() instanceof Payload.Join
+                            && Payloads.credential(join.body().payload()).isPresent()
                             && RoleDecision.in(join.body())
                                     .filter(this::appoints)
                                     .isPresent(),

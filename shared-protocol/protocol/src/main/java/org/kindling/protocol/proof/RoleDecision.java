@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -30,12 +31,24 @@ public sealed interface RoleDecision {
 
     /** The appointment in a transaction, if it has one. */
     static Optional<RoleDecision> in(TransactionBody body) {
-        if (body.payload() instanceof Payload.Join join) {
-            return Optional.of(new Invited(body.sender(), join.credential()));
-        }
-        return body.payload() instanceof Payload.ChangeMember change
-                ? Optional.of(new Promoted(change.change()))
-                : Optional.empty();
+        Payload payload = body.payload();
+        return switch (PayloadKind.of(payload)) {
+            case JOIN -> Optional.of(new Invited(body.sender(), ((Payload.Join) payload).credential()));
+            case CHANGE_MEMBER -> Optional.of(new Promoted(((Payload.ChangeMember) payload).change()));
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME,
+                    INHERIT -> Optional.empty();
+        };
     }
 
     /** The role came with the invitation. */

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -44,8 +44,7 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
      */
     public record Proven(Trust next, BlockHeader header, Map<Address, Account> accounts, List<Inclusion> transactions) {
         /** The entry of the state with the idle time, which {@link #isCurrent} needs among the accounts. */
-        public static final Address IDLE =
-                new Address(Hash.tagged(Domain.RULES, new byte[] {17}).bytes().slice(0, Address.SIZE));
+        public static final Address IDLE = EntryKind.IDLE.at();
 
         private static final long CLOCK_ERROR_MILLIS = 120_000;
         private static final int LAG_CHECKPOINTS = 16;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
 
 /** A program that was written before networks had members reads their transactions without failing. */
 final class EarlierVisitorTest {
@@ -25,13 +26,28 @@ final class EarlierVisitorTest {
                 .isEqualTo(removal);
     }
 
+    @Test
+    @SuppressWarnings("deprecation")
+    void kindsOfVersion2StillReachTheirCommonMethod() {
+        Payload ready = new PayloadV2.Ready();
+        Payload.Cases<Payload> visitor = new EarlierVisitor() {
+            @Override
+            public Payload ofVersion2(PayloadV2 payload) {
+                return payload;
+            }
+        };
+
+        assertThat(ready.fold(visitor)).isSameAs(ready);
+        assertThat(ready.fold(new EarlierVisitor())).isInstanceOf(Payload.Inscription.class);
+    }
+
     private static byte[] inscribed(Payload payload) {
         return ((Payload.Inscription) payload.fold(new EarlierVisitor()))
                 .content()
                 .toArray();
     }
 
-    private static final class EarlierVisitor implements Payload.Cases<Payload> {
+    private static class EarlierVisitor implements Payload.Cases<Payload> {
         @Override
         public Payload transfer(Payload.Transfer payload) {
             return payload;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 
@@ -46,8 +50,17 @@ class VectorsTest {
     }
 
     @Test
-    void everyPayloadHasAVector() {
-        assertThat(values().stream().filter(value -> value.name().startsWith("transaction-")))
+    void everyPayloadHasAVector() throws MalformedException {
+        List<PayloadKind> kinds = new ArrayList<>();
+        for (EncodedValue value : values()) {
+            if (value.name().startsWith("transaction-")) {
+                kinds.add(PayloadKind.of(LedgerReader.transaction(bytesIn(value.text()))));
+            }
+        }
+
+        assertThat(kinds).containsExactlyInAnyOrder(PayloadKind.values());
+        assertThat(kinds)
+                .as("one kind for each record")
                 .hasSize(Payload.class.getPermittedSubclasses().length
                         - 1
                         + PayloadV2.class.getPermittedSubclasses().length);

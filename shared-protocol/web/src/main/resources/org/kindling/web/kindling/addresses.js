@@ -10,7 +10,7 @@ const SIZE = 20;
 /** @type {(key: Uint8Array) => Uint8Array} */
 export const addressOf = key => tagged('address', key).slice(0, SIZE);
 
-/** Where the state keeps, as nonces, what is not a balance; see docs/protocol/theory.md. */
+/** Where the state keeps what is not a balance: the kinds of Java's EntryKind that clients read. See state.js. */
 export const entries = {
   idleMillis: () => tagged('rules', [17]).slice(0, SIZE),
   /** @param {Uint8Array} key */

@@ -6,6 +6,7 @@ import {KindlingError, check} from './errors.js';
 import {credentialOf, missingSignatures, parseLink, signedAsync, transactionId} from './messages.js';
 import {Peers, isRefusal} from './peers.js';
 import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
+import {accountIn, hasFeature, stateOf} from './state.js';
 import {checkedReference} from './text.js';
 import {pause, unlessAborted, within} from './waiting.js';
 
@@ -152,7 +153,7 @@ export class Client {
     if (proven.trust.slot >= this.#trust.slot) this.#trust = proven.trust;
     if (proven.isFinal && addresses.length) {
       const {slotMillis: slot, checkpointSlots} = charter.rules.voting;
-      const ageMax = accountIn(proven, idle).nonce + LAG_CHECKPOINTS * checkpointSlots * slot + CLOCK_ERROR_MILLIS;
+      const ageMax = stateOf(proven).idleMillis() + LAG_CHECKPOINTS * checkpointSlots * slot + CLOCK_ERROR_MILLIS;
       check(
         Date.now() - proven.timeMillis <= ageMax,
         'stale',
@@ -205,7 +206,9 @@ export class Client {
       branch: rules.branch,
       sender,
       nonce: account.nextNonce,
-      expiry: header.version >= 2 ? Date.now() + VALID_MILLIS : header.height + Math.ceil(VALID_MILLIS / interval),
+      expiry: hasFeature(header.version, 'expiry-by-time')
+        ? Date.now() + VALID_MILLIS
+        : header.height + Math.ceil(VALID_MILLIS / interval),
       signers: isFree || isOwn ? undefined : signers
     };
     const signatures = body.signers ? 102 * signers.needed : 66;
@@ -306,13 +309,6 @@ export class Client {
       return transactions;
     }, 0);
   }
-}
-
-/** @type {(proven: Proven, address: Uint8Array) => import('./proofs.js').Account} */
-export function accountIn(proven, address) {
-  const account = proven.accounts.get(hex(address));
-  check(account, 'incomplete', 'The proof lacks what was asked for.');
-  return account;
 }
 
 /** @type {(charter: Message, slot: number) => void} */

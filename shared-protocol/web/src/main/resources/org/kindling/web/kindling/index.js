@@ -1,7 +1,7 @@
 // Kindling for browsers and Node; docs/javascript.md describes it.
 export {addressOf, addressText, entries, parseAddress} from './addresses.js';
 export {base64, fromBase64, fromHex, hashFile, hex} from './bytes.js';
-export {ACCOUNTS_MAX, Client, accountIn, compareCursors} from './client.js';
+export {ACCOUNTS_MAX, Client, compareCursors} from './client.js';
 export {decode, encode} from './codec.js';
 export {KindlingError, check} from './errors.js';
 export {Key} from './keys.js';
@@ -35,6 +35,7 @@ export {
 } from './messages.js';
 export {Outbox, isOpen, transactionOf} from './outbox.js';
 export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
+export {accountIn} from './state.js';
 export {
   amountNumber,
   amountText,

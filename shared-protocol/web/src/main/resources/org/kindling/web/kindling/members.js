@@ -1,10 +1,11 @@
 // The members of a network with verified names, roles and balances, and the decisions of administrators.
 import {addressOf, entries} from './addresses.js';
 import {equal, fromHex, hex, random} from './bytes.js';
-import {ACCOUNTS_MAX, accountIn} from './client.js';
+import {ACCOUNTS_MAX} from './client.js';
 import {check} from './errors.js';
 import {Key} from './keys.js';
 import {grantDigest} from './messages.js';
+import {accountIn, hasFeature, stateOf} from './state.js';
 import {isSameName, shownName, storedName} from './text.js';
 
 /** @typedef {import('./client.js').Client} Client */
@@ -126,17 +127,17 @@ export async function listMembers(client, known = [], {former = false} = {}) {
       part.flatMap(({key}) => [addressOf(key), entries.role(key), entries.renamed(key)]),
       part.flatMap(({namedIn, before}) => (namedIn && !before ? [namedIn] : []))
     );
+    const state = stateOf(proven);
     for (const {key, namedIn, before} of part) {
-      const renamed = accountIn(proven, entries.renamed(key)).nonce;
       const naming = proven.transactions.find(each => each.id === namedIn);
-      const isLatest = !renamed || parseInt(namedIn?.slice(0, 12) ?? '', 16) === renamed;
+      const isLatest = state.isLatestName(key, namedIn);
       const name = (isLatest && (before?.name ?? (naming && nameIn(naming.body, key)))) || '';
       members.push({
         key: hex(key),
         address: client.addressText(addressOf(key)),
         name,
         namedIn: name ? namedIn : undefined,
-        role: accountIn(proven, entries.role(key)).nonce % 4,
+        role: state.member(key).role,
         balance: accountIn(proven, addressOf(key)).balance
       });
     }
@@ -193,7 +194,9 @@ export async function invite(client, admin, {name, role, uses, validMillis}) {
   check(Number.isInteger(uses) && uses >= 1 && uses <= 10_000, 'bad-uses', 'An invitation admits 1 to 10000 members.');
   const {header} = await client.prove([]);
   const interval = rules.proofOfWork?.blockIntervalMillis ?? rules.voting.slotMillis;
-  const last = header.version >= 2 ? Date.now() + validMillis : header.height + Math.ceil(validMillis / interval);
+  const last = hasFeature(header.version, 'expiry-by-time')
+    ? Date.now() + validMillis
+    : header.height + Math.ceil(validMillis / interval);
   const seed = random(32);
   const content = {network, invitation: new Key(seed).publicKey, role, uses, last, name: storedName(name)};
   const approvals = [await admin.approveAsync(grantDigest(content))];

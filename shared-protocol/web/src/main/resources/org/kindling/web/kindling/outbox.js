@@ -2,11 +2,12 @@
 // transaction is final with its first one. So none is made twice; see docs/decisions/0033.
 import {addressOf} from './addresses.js';
 import {base64, equal, fromBase64, fromHex, hex, random} from './bytes.js';
-import {TRANSACTIONS_MAX, accountIn} from './client.js';
+import {TRANSACTIONS_MAX} from './client.js';
 import {decode, encode} from './codec.js';
 import {KindlingError} from './errors.js';
 import {missingSignatures, signedAsync, transactionId} from './messages.js';
 import {isRefusal} from './peers.js';
+import {accountIn, expiryOf, isPast} from './state.js';
 
 /** @typedef {import('./codec.js').Message} Message */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
@@ -42,7 +43,6 @@ import {isRefusal} from './peers.js';
 const RESEND_MILLIS = 10_000;
 /** After so long without a signature, its member may have given up and made the payment elsewhere. */
 const WAITED_MILLIS = 5_000;
-const TIME_MIN = 1e12;
 const HISTORY_PAGES_MAX = 32;
 /** Refusals that say nothing against the payload. */
 const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
@@ -176,7 +176,7 @@ export class Outbox {
     const address = addressOf(body.sender);
     const proven = await this.#client.prove([address], [String(entry.id)]);
     const isUsed = accountIn(proven, address).nonce > body.nonce;
-    const isPast = (body.expiry >= TIME_MIN ? proven.timeMillis : proven.header.height) > body.expiry;
+    const isLate = isPast(body.expiry, proven.header.height, proven.timeMillis);
     // A peer can leave a transaction out of a proof, so only another one with its nonce shows that it is not final.
     const final = proven.transactions[0] ?? (isUsed && proven.isFinal ? await this.#finalWithNonce(body) : undefined);
     const isSame = final && hasPayloadOf(entry, final.body);
@@ -191,12 +191,12 @@ export class Outbox {
     } else if (final) {
       await this.#replace(entry, now => displaced(now, isSame), isSame ? final : undefined);
     } else if (entry.state === 'refused') {
-      if (isPast) await this.#replace(entry, now => failed(now));
+      if (isLate) await this.#replace(entry, now => failed(now));
       else if (isUsed) this.#leavePeer();
     } else if (isUsed) {
       await this.#replace(entry, now => (isOpen(now) ? {...now, state: 'unproven'} : now));
       this.#leavePeer();
-    } else if (isPast) {
+    } else if (isLate) {
       await this.#replace(entry, now => failed(now));
     } else if (Date.now() > (entry.sentMillis ?? 0) + RESEND_MILLIS) {
       // The peer that accepted it may not have passed it on.
@@ -270,7 +270,7 @@ export class Outbox {
     const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer && entry.sharedNonce === undefined;
     if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));
-    if (entry.sharedExpiry && body.expiry >= TIME_MIN) body.expiry = entry.sharedExpiry;
+    if (entry.sharedExpiry && expiryOf(body.expiry).kind === 'time') body.expiry = entry.sharedExpiry;
     /** @type {(now: Entry, entries: Entry[]) => number} */
     const nonceFor = (now, entries) => {
       const taken = [...before, ...signedOnes(entries)].map(nonceOf);

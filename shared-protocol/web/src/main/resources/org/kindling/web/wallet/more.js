@@ -42,10 +42,10 @@ export function moreScreen(wallet, onSwitch) {
       h('h2', {}, t('thisWallet')),
       button(t('showWords'), () => open(words)),
       button(t('move'), () => open(moveScreen(wallet, use))),
-      wallet.hasSecondRules &&
+      wallet.has('key-changes') &&
         wallet.client.charter.rules.membership &&
         button(t('lostWords'), async () => open(await recoveryScreen(wallet))),
-      wallet.hasSecondRules && button(t('otherAccount'), () => open(accountScreen(wallet, onSwitch))),
+      wallet.has('key-changes') && button(t('otherAccount'), () => open(accountScreen(wallet, onSwitch))),
       button(t('thisNetwork'), () => open(networkScreen(wallet))),
       ...others,
       button(t('forget'), () => open(forgetScreen(wallet, onSwitch)))

@@ -90,7 +90,7 @@ export function payScreen(wallet, request) {
     const units = wallet.parseAmount(amount.value);
     demand(units > 0, t('amountZero'));
     demand(units <= available(wallet), t('haveOnly', {amount: wallet.amount(available(wallet))}));
-    const text = wallet.hasSecondRules ? checkedReference(reference.value) : '';
+    const text = wallet.has('references') ? checkedReference(reference.value) : '';
     const transfer = {payments: [{to: wallet.client.parseAddress(address), amount: units}], reference: text};
     open(confirmScreen(wallet, {transfer}, isRequested));
   };
@@ -111,7 +111,7 @@ export function payScreen(wallet, request) {
         suggestions,
         more,
         field(unit.symbol ? t('amountIn', {unit: unit.symbol}) : t('amount'), amount),
-        wallet.hasSecondRules && field(t('publicReference'), reference)
+        wallet.has('references') && field(t('publicReference'), reference)
       )
     ]
   };

@@ -57,7 +57,12 @@ export function receiveScreen(wallet) {
     content: [
       arrivals,
       request,
-      form(t('askAmount'), draw, field(t('amount'), amount), wallet.hasSecondRules && field(t('reference'), reference)),
+      form(
+      t('askAmount'),
+      draw,
+      field(t('amount'), amount),
+      wallet.has('references') && field(t('reference'), reference)
+    ),
       name ? p(t('payByName', {name}), 'quiet') : facts([[t('yourAddress'), wallet.address]])
     ]
   };

@@ -1,5 +1,6 @@
 // Recovery by the administrators, and signing for another account.
-import {ROLES, accountIn, addressOf, entries, fromHex, hex, recipient} from '../kindling/index.js';
+import {ROLES, addressOf, entries, fromHex, hex, recipient} from '../kindling/index.js';
+import {stateOf} from '../kindling/state.js';
 import {VERBATIM, button, choice, confirmation, facts, field, form, h, p} from './dom.js';
 import {t, when} from './language.js';
 import {signAndPassOn} from './pay.js';
@@ -14,8 +15,8 @@ const DAY_MILLIS = 86_400_000;
 
 /** The proven delay of a recovery; 0 if there can be none. @param {Wallet} wallet */
 async function recoveryMillis(wallet) {
-  const entry = entries.recoveryMillis(addressOf(wallet.account));
-  return accountIn(await wallet.client.prove([entry]), entry).nonce;
+  const address = addressOf(wallet.account);
+  return stateOf(await wallet.client.prove([entries.recoveryMillis(address)])).recoveryMillis(address);
 }
 
 /**

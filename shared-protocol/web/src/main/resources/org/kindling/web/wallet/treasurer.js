@@ -3,7 +3,6 @@ import {
   ACCOUNTS_MAX,
   Key,
   ROLES,
-  accountIn,
   amountNumber,
   csv,
   entries,
@@ -16,6 +15,7 @@ import {
   shownName,
   storedName
 } from '../kindling/index.js';
+import {expiryOf, isPast, stateOf} from '../kindling/state.js';
 import {decisionScreen} from './decisions.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
@@ -31,7 +31,6 @@ import {download, page, shared} from './sharing.js';
 /** @typedef {import('../kindling/members.js').Member} Member */
 
 const VALID_MILLIS = 7 * 86_400_000;
-const TIME_MIN = 1e12;
 const LINK_PEERS_MAX = 4;
 /** The export is the same in every language. */
 const CSV_ROLES = ['', 'member', 'validator', 'administrator'];
@@ -42,13 +41,11 @@ const invitationKey = text => new Key(parseLink(text).invitation.seed).publicKey
 /** Forgets the invitations of this device that admit no further member. @param {Wallet} wallet */
 async function dropSpent(wallet) {
   const texts = wallet.stored.invitations.slice(0, ACCOUNTS_MAX);
-  const counters = texts.map(text => entries.uses(invitationKey(text)));
-  const proven = await wallet.client.prove(counters);
+  const keys = texts.map(invitationKey);
+  const proven = await wallet.client.prove(keys.map(entries.uses));
   const spent = texts.filter((text, i) => {
     const {uses, last} = parseLink(text).invitation;
-    return (
-      accountIn(proven, counters[i]).nonce >= uses || last < (last >= TIME_MIN ? Date.now() : proven.header.height)
-    );
+    return stateOf(proven).uses(keys[i]) >= uses || isPast(last, proven.header.height, Date.now());
   });
   await wallet.store(({invitations}) => ({invitations: invitations.filter(text => !spent.includes(text))}));
 }
@@ -141,7 +138,7 @@ function memberScreen(wallet, {key, name, role, address, balance}) {
         [t('role'), ROLE_WORDS[role]],
         [t('address'), !wallet.isKnownByName(address) && address]
       ]),
-      wallet.hasSecondRules && form(t('rename'), rename, field(t('name'), input)),
+      wallet.has('renaming') && form(t('rename'), rename, field(t('name'), input)),
       role === ROLES.member && button(t('makeAdmin'), () => decide(ROLES.admin)),
       button(t('remove'), () => decide(ROLES.none))
     ]
@@ -186,7 +183,7 @@ function invitationScreen(wallet, text) {
   return {
     title: titleOf(text),
     content: [
-      p(last >= TIME_MIN ? t('anyHolderUntil', {time: when(last)}) : t('anyHolder')),
+      p(expiryOf(last).kind === 'time' ? t('anyHolderUntil', {time: when(last)}) : t('anyHolder')),
       shared(text, t('invitation')),
       button(t('withdraw'), withdraw)
     ]

@@ -23,6 +23,7 @@ import {
   parseLink,
   transactionOf
 } from '../kindling/index.js';
+import {hasFeature, stateOf} from '../kindling/state.js';
 import {codeOf, isLive, keptPinned, pinned} from './handover.js';
 import {readAmount, shownAmount, t, typedAmount} from './language.js';
 import {migrate} from './migration.js';
@@ -103,9 +104,9 @@ export class Wallet {
     return this.stored.proven?.role === ROLES.admin;
   }
 
-  /** Whether the rules have references, names and changing keys. */
-  get hasSecondRules() {
-    return (this.stored.proven?.version ?? 0) >= 2;
+  /** Whether the rules of the network have it. @param {import('../kindling/state.js').Feature} feature */
+  has(feature) {
+    return hasFeature(this.stored.proven?.version ?? 0, feature);
   }
 
   /** @param {(stored: storage.Stored) => Partial<storage.Stored>} change runs within a transaction */
@@ -300,21 +301,22 @@ export class Wallet {
       entries.keyChanges(address)
     ];
     const proven = await this.client.prove([address, role, due, changes]);
-    const status = accountIn(proven, role).nonce;
+    const state = stateOf(proven);
+    const member = state.member(this.key.publicKey);
     const latest = {
       units: accountIn(proven, address).balance,
       nonce: accountIn(proven, address).nonce,
       timeMillis: proven.timeMillis,
-      role: status % 4,
-      hasSigners: accountIn(proven, changes).nonce > 0,
-      recoveryDue: accountIn(proven, due).nonce,
+      role: member.role,
+      hasSigners: state.keyChanges(address) > 0,
+      recoveryDue: state.recoveryDue(address),
       version: proven.header.version
     };
     await this.store(stored => {
       // Another tab may have proven a later state.
       if (proven.isFinal && (stored.proven?.timeMillis ?? 0) > latest.timeMillis) return {};
-      const outbox = stored.outbox.filter(entry => !status || !isJoin(entry) || (entry.id && isOpen(entry)));
-      const invitation = status ? undefined : stored.invitation;
+      const outbox = stored.outbox.filter(entry => !member.isKnown || !isJoin(entry) || (entry.id && isOpen(entry)));
+      const invitation = member.isKnown ? undefined : stored.invitation;
       return {client: this.client.save(), invitation, outbox, needsLink: false, proven: latest};
     });
     this.isFresh = true;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.kindling.api.member.MembersAnswer;
 import org.kindling.api.member.RoleName;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberName;
@@ -61,7 +62,7 @@ public record KnownInvitation(
 
     /** Empty if it expires with a block. */
     public Optional<Instant> expiry() {
-        return lastHeight >= Grant.TIME_MIN ? Optional.of(Instant.ofEpochMilli(lastHeight)) : Optional.empty();
+        return Expiry.of(lastHeight).time();
     }
 
     /** As the API has it. */

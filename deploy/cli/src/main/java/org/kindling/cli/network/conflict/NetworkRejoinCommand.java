@@ -11,12 +11,12 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.DirectoryLock;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.shell.disk.store.CredentialFile;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.peer.shell.transfer.LedgerComparison;
 import org.kindling.peer.shell.transfer.NetworkRejoin;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,7 +101,7 @@ public final class NetworkRejoinCommand implements Runnable {
     }
 
     private static Need need(LedgerComparison sides, PublicKey key, Path data) {
-        Members.Status status = sides.there().status(key);
+        MemberEntry status = sides.there().status(key);
         if (status.isRemoved()) {
             return Need.PROMOTION;
         }

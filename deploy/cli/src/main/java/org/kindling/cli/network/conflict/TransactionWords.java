@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.kindling.cli.support.Count;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -18,7 +19,7 @@ import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberName;
 
 /** What a transaction on one side of a conflict does, as words that follow the name of its sender. */
-final class TransactionWords implements Payload.Cases<String> {
+final class TransactionWords implements PayloadCases<String> {
     private final NetworkSpec spec;
     private final Map<Address, String> names = new HashMap<>();
 
@@ -116,23 +117,33 @@ final class TransactionWords implements Payload.Cases<String> {
     }
 
     @Override
-    public String ofVersion2(PayloadV2 payload) {
-        if (payload instanceof PayloadV2.Rename rename) {
-            return "names " + address(Address.of(rename.member())) + " '" + MemberName.shown(rename.name()) + "'";
-        }
-        if (payload instanceof PayloadV2.RecoverKeys recover) {
-            return "starts to recover the keys of "
-                    + label(recover.recovery().content().account());
-        }
-        if (payload instanceof PayloadV2.SetKeys) {
-            return "changes its keys";
-        }
-        if (payload instanceof PayloadV2.RenewSecret) {
-            return "renews the secret";
-        }
-        if (payload instanceof PayloadV2.Ready) {
-            return "begins to validate";
-        }
-        return "brings an inheritance of " + amount(((PayloadV2.Inherit) payload).units());
+    public String setKeys(PayloadV2.SetKeys payload) {
+        return "changes its keys";
+    }
+
+    @Override
+    public String recoverKeys(PayloadV2.RecoverKeys payload) {
+        return "starts to recover the keys of "
+                + label(payload.recovery().content().account());
+    }
+
+    @Override
+    public String ready(PayloadV2.Ready payload) {
+        return "begins to validate";
+    }
+
+    @Override
+    public String renewSecret(PayloadV2.RenewSecret payload) {
+        return "renews the secret";
+    }
+
+    @Override
+    public String rename(PayloadV2.Rename payload) {
+        return "names " + address(Address.of(payload.member())) + " '" + MemberName.shown(payload.name()) + "'";
+    }
+
+    @Override
+    public String inherit(PayloadV2.Inherit payload) {
+        return "brings an inheritance of " + amount(payload.units());
     }
 }

@@ -17,6 +17,7 @@ import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -59,7 +60,7 @@ final class KeyChange {
     void run(Choice choice) {
         KeyPair key = passphrase.readAny(wallet);
         NetworkAnswer network = submission.query(PeerClient::network);
-        Sending.requireSecondRules(network, "a change of keys");
+        Sending.require(Feature.KEY_CHANGES, network, "a change of keys");
         Wallet signer = submission.query(client -> account.wallet(key, client, network));
         AccountAnswer answer = submission.query(client -> client.account(signer.address()));
         AccountKeys present = answer.keys()

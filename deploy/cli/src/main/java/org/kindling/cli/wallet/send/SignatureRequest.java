@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
@@ -19,12 +20,14 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -95,24 +98,45 @@ public final class SignatureRequest {
         List<String> lines = new ArrayList<>(
                 List.of("account  " + words.label(LedgerArguments.address(body.sender(), words.prefix()))));
         Payload payload = body.payload();
-        if (payload instanceof Payload.Transfer transfer) {
-            transfer.payments()
-                    .forEach(payment -> lines.add(
-                            "pays     " + words.unit().text(payment.amount().units()) + " to "
-                                    + words.label(payment.to().text(words.prefix()))));
-            transfer.reference().ifPresent(text -> lines.add("for      " + Printable.line(text)));
-        } else if (payload instanceof PayloadV2.SetKeys change) {
-            lines.add("changes who controls the account, and ends any recovery:");
-            lines.addAll(KeysText.lines(change.keys()));
-        } else if (payload instanceof Payload.Notarisation document) {
-            lines.add("notarises " + document.document().hex());
-        } else if (payload instanceof Payload.Inscription record) {
-            lines.add("records  " + Count.of(record.content().size(), "byte") + " with the SHA-256 "
-                    + Hash.sha256(record.content().toArray()).hex());
-        } else {
-            lines.add("does     " + payload);
-        }
+        lines.addAll(
+                switch (PayloadKind.of(payload)) {
+                    case TRANSFER -> payments((Payload.Transfer) payload, words);
+                    case SET_KEYS ->
+                        Stream.concat(
+                                        Stream.of("changes who controls the account, and ends any recovery:"),
+                                        KeysText.lines(((PayloadV2.SetKeys) payload).keys()).stream())
+                                .toList();
+                    case NOTARISATION ->
+                        List.of("notarises "
+                                + ((Payload.Notarisation) payload).document().hex());
+                    case INSCRIPTION -> {
+                        Bytes content = ((Payload.Inscription) payload).content();
+                        yield List.of("records  " + Count.of(content.size(), "byte") + " with the SHA-256 "
+                                + Hash.sha256(content.toArray()).hex());
+                    }
+                    case STAKE,
+                            UNSTAKE,
+                            WITHDRAWAL,
+                            EXCLUSION,
+                            JOIN,
+                            CHANGE_MEMBER,
+                            RECOVER_KEYS,
+                            READY,
+                            RENEW_SECRET,
+                            RENAME,
+                            INHERIT -> List.of("does     " + payload);
+                });
         return lines;
+    }
+
+    private static List<String> payments(Payload.Transfer transfer, LedgerWords words) {
+        return Stream.concat(
+                        transfer.payments().stream()
+                                .map(payment -> "pays     "
+                                        + words.unit().text(payment.amount().units()) + " to "
+                                        + words.label(payment.to().text(words.prefix()))),
+                        transfer.reference().map(text -> "for      " + Printable.line(text)).stream())
+                .toList();
     }
 
     /** Everything that a signer agrees to. */

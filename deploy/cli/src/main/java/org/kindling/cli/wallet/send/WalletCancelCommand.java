@@ -92,7 +92,7 @@ public final class WalletCancelCommand implements Runnable {
         submission.prepare(printer);
         NetworkAnswer network = submission.query(PeerClient::network);
         Wallet signer = submission.query(client -> account.wallet(key, client, network));
-        if (network.hasSecondRules()
+        if (network.canChangeKeys()
                 && submission
                         .query(client -> price.next(client, network, signer))
                         .needsOthers()) {

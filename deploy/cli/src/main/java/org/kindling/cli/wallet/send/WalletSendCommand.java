@@ -120,7 +120,7 @@ public final class WalletSendCommand implements Runnable {
     /** Empty unless several keys must sign. */
     private Optional<PartlySigned> begin(PeerClient client, KeyPair key) throws IOException {
         NetworkAnswer network = client.network();
-        if (!network.hasSecondRules()) {
+        if (!network.canChangeKeys()) {
             return Optional.empty();
         }
         TransactionSigner next = price.next(client, network, account.wallet(key, client, network));

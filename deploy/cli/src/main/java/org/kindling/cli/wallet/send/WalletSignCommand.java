@@ -25,6 +25,7 @@ import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
@@ -126,7 +127,7 @@ public final class WalletSignCommand implements Runnable {
         KeyPair key = passphrase.readAny(wallet);
         Payload payload = content.payload(LedgerWords.offline(rules.addressPrefix(), rules.unit()), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
-        boolean isByTime = height == null && rules.firstRules().isSecondOrLater();
+        boolean isByTime = height == null && Feature.EXPIRY_BY_TIME.isIn(rules.firstRules());
         Duration validFor = price.terms().validFor();
         TransactionSigner next = isByTime
                 ? TransactionSigner.offline(rules, key, nonce, validFor)

@@ -16,10 +16,8 @@ import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.body.Unverified;
-import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.state.LedgerState;
-import org.kindling.peer.core.chain.state.Members;
-import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.chain.tree.BlockNode;
 import org.kindling.peer.core.chain.tree.BlockTree;
 import org.kindling.peer.core.chain.tree.ChainIndex;
@@ -248,7 +246,7 @@ public final class Chain {
 
     /** Whether the best chain contains proof that this validator broke the voting rules. */
     public boolean isGuilty(PublicKey validator) {
-        return StakeTransfer.isGuilty(state()::account, validator);
+        return state().isGuilty(validator);
     }
 
     /** The whole state after the head. */
@@ -686,9 +684,8 @@ public final class Chain {
     /** Whether the producer is a present or former member, or a validator that operators may have excluded. */
     private boolean mayHaveBeenValidator(BlockHeader header) {
         return header.seal() instanceof Seal.Signed seal
-                && (Members.status(state()::account, seal.validator()).isKnown()
-                        || !Bond.units(state().account(Bond.founding(seal.validator())))
-                                .isZero());
+                && (state().member(seal.validator()).isKnown()
+                        || !state().bonded(Bond.founding(seal.validator())).isZero());
     }
 
     /** Maximum distance of a block's time ahead of the local clock, in milliseconds. */

@@ -5,19 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.GivenNames;
-import org.kindling.peer.core.chain.state.MemberTransactions;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Credential;
@@ -93,15 +93,15 @@ public final class ConflictSide {
         return names;
     }
 
-    public Members.Status status(PublicKey key) {
-        return Members.status(state()::account, key);
+    public MemberEntry status(PublicKey key) {
+        return state().member(key);
     }
 
     /** Whether a key that is no member can join this side with this credential. */
     public boolean admits(PublicKey key, Credential credential, long nowMillis) {
         StateTrie now = ActiveRules.of(state()).opened(spec, state(), nowMillis);
-        return new MemberTransactions(spec)
-                .joinFault(now::account, key, credential, last.height().next())
+        return new MemberRules(spec)
+                .joinFault(now, key, credential, last.height().next())
                 .isEmpty();
     }
 
@@ -110,7 +110,7 @@ public final class ConflictSide {
         Map<Paid, Integer> paidThere = new LinkedHashMap<>();
         other.transactions.forEach((id, transaction) -> {
             if (!transactions.containsKey(id)) {
-                payments(transaction)
+                Payloads.payments(transaction)
                         .forEach(payment -> paidThere.merge(new Paid(transaction.sender(), payment), 1, Integer::sum));
             }
         });
@@ -122,10 +122,10 @@ public final class ConflictSide {
             }
             Fate alone = other.isVoid(transaction) ? Fate.VOID : Fate.OPEN;
             Fate repeated = alone == Fate.VOID ? Fate.REPEATED : Fate.DUPLICATE;
-            if (payments(transaction).isEmpty()) {
+            if (Payloads.payments(transaction).isEmpty()) {
                 missing.add(new Entry(transaction, Optional.empty(), block, alone));
             }
-            for (Payment payment : payments(transaction)) {
+            for (Payment payment : Payloads.payments(transaction)) {
                 boolean isRepeated = paidThere.merge(new Paid(transaction.sender(), payment), -1, Integer::sum) >= 0;
                 missing.add(new Entry(transaction, Optional.of(payment), block, isRepeated ? repeated : alone));
             }
@@ -147,14 +147,10 @@ public final class ConflictSide {
     private boolean isVoid(Transaction transaction) {
         return transaction.body().nonce()
                         < state().account(transaction.sender()).nonce()
-                || ActiveRules.isPast(transaction.body().expiry(), last.height().next(), state()::account);
+                || state().isPast(transaction.body().validUntil(), last.height().next());
     }
 
     private StateTrie state() {
         return replay.state().accounts();
-    }
-
-    private static List<Payment> payments(Transaction transaction) {
-        return transaction.body().payload() instanceof Payload.Transfer transfer ? transfer.payments() : List.of();
     }
 }

@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.peer.core.chain.payload.StakingRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
-import org.kindling.peer.core.chain.state.Bond;
-import org.kindling.peer.core.chain.state.EntryKind;
 import org.kindling.peer.core.chain.state.GivenNames;
-import org.kindling.peer.core.chain.state.KeyTransactions;
-import org.kindling.peer.core.chain.state.Members;
-import org.kindling.peer.core.chain.state.StakeTransfer;
 import org.kindling.peer.core.chain.trie.StateTrie;
-import org.kindling.peer.core.chain.trie.StoredBytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -87,32 +87,56 @@ public final class ForkState {
     public void addUnfinal(Block block) {
         unfinal += block.transactions().size();
         block.transactions().stream()
-                .filter(transaction -> transaction.body().payload() instanceof PayloadV2.SetKeys)
+                .filter(transaction -> PayloadKind.of(transaction) == PayloadKind.SET_KEYS)
                 .forEach(transaction -> objectors.add(transaction.body().sender()));
     }
 
     private void note(Transaction transaction, Height height) {
+        senders.add(transaction.sender());
+        names.add(transaction);
+        subjects.addAll(trace(transaction, height));
+    }
+
+    /** Notes the bonds that a transaction fills, and returns the keys about which it may write other entries. */
+    private List<PublicKey> trace(Transaction transaction, Height height) {
         Payload payload = transaction.body().payload();
         PublicKey key = transaction.body().sender();
-        Address sender = transaction.sender();
-        senders.add(sender);
-        names.add(transaction);
-        if (!(payload instanceof Payload.Transfer)) {
-            subjects.add(key);
-        }
-        if (payload instanceof Payload.Join join) {
-            subjects.add(join.credential().grant().content().invitation());
-        } else if (payload instanceof Payload.ChangeMember change) {
-            subjects.add(change.change().content().member());
-        } else if (payload instanceof Payload.Stake stake) {
-            stakes.put(Bond.of(sender, stake.validator()), new Stake(EntryKind.STAKED, key, stake.validator()));
-        } else if (payload instanceof Payload.Unstake stake) {
-            stakes.put(
-                    Bond.leaving(sender, stake.validator(), height),
-                    new Stake(EntryKind.LEAVING, key, stake.validator()));
-        } else if (payload instanceof PayloadV2.Inherit inherit) {
-            inherit.part().keys().forEach(keys -> subjects.add(keys.account()));
-        }
+        return switch (PayloadKind.of(payload)) {
+            case TRANSFER -> List.of();
+            case INSCRIPTION,
+                    NOTARISATION,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME -> List.of(key);
+            case JOIN ->
+                List.of(
+                        key,
+                        ((Payload.Join) payload).credential().grant().content().invitation());
+            case CHANGE_MEMBER ->
+                List.of(key, ((Payload.ChangeMember) payload).change().content().member());
+            case STAKE -> {
+                PublicKey validator = ((Payload.Stake) payload).validator();
+                stakes.put(Bond.of(transaction.sender(), validator), new Stake(EntryKind.STAKED, key, validator));
+                yield List.of(key);
+            }
+            case UNSTAKE -> {
+                PublicKey validator = ((Payload.Unstake) payload).validator();
+                stakes.put(
+                        Bond.leaving(transaction.sender(), validator, height),
+                        new Stake(EntryKind.LEAVING, key, validator));
+                yield List.of(key);
+            }
+            case INHERIT ->
+                Stream.concat(
+                                Stream.of(key),
+                                ((PayloadV2.Inherit) payload)
+                                        .part().keys().stream().map(Inheritance.Keys::account))
+                        .toList();
+        };
     }
 
     /** The names after the last final block. */
@@ -200,17 +224,15 @@ public final class ForkState {
                     yield bonds.stream();
                 }
                 case GUILT -> {
-                    known.forEach(key -> loseIf(StakeTransfer.isGuilty(state::account, key), Fork.Loss.GUILT, key));
+                    known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
                     yield known.stream().map(Bond::guilt);
                 }
                 // Taken with the member.
                 case RENAMED -> known.stream().map(kind::at);
                 // Taken with the keys.
-                case DELAY, DUE -> accounts().map(account -> kind.at(account, 0));
+                case RECOVERY_DELAY, RECOVERY_DUE -> accounts().map(account -> kind.at(account, 0));
                 case FIRST_KEY, SIGNERS, NEXT_SIGNERS ->
-                    accounts()
-                            .flatMap(
-                                    account -> StoredBytes.addresses(state::account, index -> kind.at(account, index)));
+                    accounts().flatMap(account -> StoredBytes.addresses(state, index -> kind.at(account, index)));
                 case ANY_KEY_CHANGE -> Stream.of(kind.at(0));
                 // Taken into the spec.
                 case IDLE, QUOTA -> Stream.of(kind.at());
@@ -218,10 +240,10 @@ public final class ForkState {
                 case ALSO_VALIDATOR, AWAITED, ADMIN_SINCE, NOTICE, INVITATION ->
                     known.stream().map(kind::at);
                 // These begin anew.
-                case VERSION, RULE_CHANGES, BUSY, WOKEN, LOCKED, CLOCK, REGISTRY, ADMINS, RENEWALS ->
+                case VERSION, RULE_CHANGES, BUSY, WOKEN, LOCKED, CLOCK, REGISTRY, ADMINS, RENEWALS, SHARED_USAGE ->
                     Stream.of(kind.at());
-                case USAGE -> Stream.concat(Stream.of(kind.at()), known.stream().map(kind::at));
-                case SECRET -> StoredBytes.addresses(state::account, kind::at);
+                case USAGE -> known.stream().map(kind::at);
+                case SECRET -> StoredBytes.addresses(state, kind::at);
             };
         }
 
@@ -230,25 +252,25 @@ public final class ForkState {
         }
 
         private void takeMember(PublicKey key) {
-            Members.Status status = Members.status(state::account, key);
+            MemberEntry status = state.member(key);
             if (status.role().isPresent()) {
                 members.add(new Inheritance.Member(
                         key, names.of(key).map(GivenNames.Name::stored).orElse("")));
             }
             loseIf(status.is(MemberRole.ADMIN), Fork.Loss.ADMIN_ROLE, key);
             loseIf(status.is(MemberRole.VALIDATOR), Fork.Loss.VALIDATOR_ROLE, key);
-            loseIf(status.isRemoved() && !Members.isWithdrawn(state::account, key), Fork.Loss.REMOVAL, key);
+            loseIf(status.isRemoved() && !state.isWithdrawn(key), Fork.Loss.REMOVAL, key);
         }
 
         private void takeKeys(PublicKey key) {
             long clock = objectors.contains(key) ? Math.min(nowMillis, last.timeMillis()) : nowMillis;
             StateTrie then = ActiveRules.of(state).opened(spec, state, clock);
-            KeyTransactions.status(then::account, Address.of(key)).ifPresent(status -> {
+            then.keys(Address.of(key)).ifPresent(status -> {
                 keys.add(new Inheritance.Keys(key, status.keys()));
                 loseIf(status.recovery().isPresent(), Fork.Loss.KEY_RECOVERY, key);
-                if (Members.status(state::account, key).role().isPresent()) {
+                if (state.member(key).role().isPresent()) {
                     for (PublicKey signer : status.keys().signers().keys()) {
-                        loseIf(Members.status(state::account, signer).isRemoved(), Fork.Loss.REMOVAL_OF_SIGNER, signer);
+                        loseIf(state.member(signer).isRemoved(), Fork.Loss.REMOVAL_OF_SIGNER, signer);
                     }
                 }
             });
@@ -258,7 +280,7 @@ public final class ForkState {
         private void takeStake(Address bond, Stake stake) {
             balances.remove(bond);
             if (!spec.membership().isOn()) {
-                Amount due = StakeTransfer.due(state::account, stake.validator(), Bond.units(state.account(bond)));
+                Amount due = StakingRules.due(state, stake.validator(), state.bonded(bond));
                 balances.merge(Address.of(stake.owner()), due, Amount::plus);
                 loseIf(!due.isZero(), Fork.Loss.STAKE, stake.owner());
             }

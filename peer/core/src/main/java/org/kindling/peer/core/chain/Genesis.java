@@ -3,9 +3,10 @@ package org.kindling.peer.core.chain;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
-import org.kindling.peer.core.chain.state.Bond;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.consensus.finality.VotingRules;
@@ -38,10 +39,15 @@ public record Genesis(Block block, StateTrie state) {
         for (NetworkSpec.Allocation allocation : spec.allocations()) {
             state = state.with(allocation.owner(), new Account(allocation.amount(), 0));
         }
+        StateChanges founding = new StateChanges(state);
         for (Voting.Founder founder : spec.voting().founders()) {
-            state = state.with(Bond.founding(founder.validator()), Bond.with(Account.EMPTY, founder.stake()));
+            // Replaces what the spec may allocate to that address.
+            Address bond = Bond.founding(founder.validator());
+            founding.put(bond, Account.EMPTY);
+            founding.bond(bond, founder.stake());
         }
-        state = ActiveRules.atGenesis(spec, Members.atGenesis(spec, state));
+        new MemberRules(spec).found(founding);
+        state = ActiveRules.atGenesis(spec, founding.applied());
         BlockHeader.Fields fields = new BlockHeader.Fields(
                 spec.firstRules().version(),
                 Height.GENESIS,

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -26,6 +25,7 @@ import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -35,7 +35,6 @@ import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
@@ -198,9 +197,7 @@ public final class ValidatorHistory {
     /** The first recovery of a stall follows the anchor of its evidence. */
     private List<ValidatorStep> recoveries(Block block, BranchFinality after, Past past) {
         List<Recovery> effective = block.transactions().stream()
-                .flatMap(transaction -> transaction.body().payload() instanceof Payload.GoOn goOn
-                        ? Stream.of(goOn.recovery())
-                        : Stream.empty())
+                .flatMap(transaction -> Payloads.exclusion(transaction).stream())
                 .filter(recovery -> tookEffect(recovery, after))
                 .toList();
         Optional<Anchor> anchor = effective.isEmpty() ? Optional.empty() : anchor(block, past);
@@ -298,8 +295,8 @@ public final class ValidatorHistory {
 
     private long administrators(Recovery recovery) {
         return recovery.approvals().stream()
-                .filter(approval -> Members.status(position.state().accounts()::account, approval.operator())
-                        .is(MemberRole.ADMIN))
+                .filter(approval ->
+                        position.state().accounts().member(approval.operator()).is(MemberRole.ADMIN))
                 .count();
     }
 

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.core.chain.state.ActiveRules;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
@@ -69,7 +69,7 @@ public final class MemberForecasts {
 
     public Forecast forecast(PublicKey key, Optional<MemberRole> role, long nowMillis) {
         Roles roles = new Roles(nowMillis);
-        Members.Status before = roles.status(key);
+        MemberEntry before = roles.status(key);
         boolean isWaiting = roles.changed.containsKey(key) && before.role().equals(role);
         boolean wasValidator = roles.validators.contains(key);
         roles.set(key, role, before.sequence() + 1);
@@ -83,7 +83,7 @@ public final class MemberForecasts {
                 .filter(validator -> !absent.contains(validator))
                 .toList();
         boolean changesValidators = wasValidator != roles.validators.contains(key);
-        Members.Status after = roles.status(key);
+        MemberEntry after = roles.status(key);
         boolean isAwaited = after.is(MemberRole.VALIDATOR) && !roles.validators.contains(key);
         Optional<Forecast.Objection> objection = isWaiting
                 ? Optional.of(Forecast.Objection.ALREADY_WAITING)
@@ -109,23 +109,20 @@ public final class MemberForecasts {
                 ledger.status(key).is(MemberRole.ADMIN) && !after.is(MemberRole.ADMIN) && ledger.needsNotice(key));
     }
 
-    private boolean isSecondVersion() {
-        return ActiveRules.isSecondOrLater(ledger::account);
-    }
-
     private Optional<Forecast.Objection> ledgerObjection(
-            PublicKey key, Members.Status before, Optional<MemberRole> role, Roles after) {
+            PublicKey key, MemberEntry before, Optional<MemberRole> role, Roles after) {
         if (ledger.isBehind() || members.isCutOff()) {
             return Optional.of(Forecast.Objection.LEDGER_BEHIND);
         }
-        if (role.equals(Optional.of(MemberRole.VALIDATOR_ADMIN)) && !isSecondVersion()) {
+        if (role.equals(Optional.of(MemberRole.VALIDATOR_ADMIN))
+                && !chain.state().has(Feature.DUAL_ROLE)) {
             return Optional.of(Forecast.Objection.RULES_TOO_OLD);
         }
-        boolean endsNotice = Members.noticeDueMillis(ledger::account, key) > 0;
+        boolean endsNotice = chain.state().noticeDueMillis(key) > 0;
         if (before.isKnown() && before.role().equals(role) && !endsNotice) {
             return Optional.of(role.isEmpty() ? Forecast.Objection.ALREADY_REMOVED : Forecast.Objection.SAME_ROLE);
         }
-        if (!before.isKnown() && role.isEmpty() && Members.uses(ledger::account, key) == 0) {
+        if (!before.isKnown() && role.isEmpty() && chain.state().uses(key) == 0) {
             return Optional.of(Forecast.Objection.UNKNOWN_KEY);
         }
         boolean isTooFew =
@@ -158,10 +155,10 @@ public final class MemberForecasts {
 
     /** The roles as they are once the waiting joins and decisions are in blocks. */
     private final class Roles {
-        private final Map<PublicKey, Members.Status> changed = new LinkedHashMap<>();
+        private final Map<PublicKey, MemberEntry> changed = new LinkedHashMap<>();
         private final Set<PublicKey> validators =
                 new TreeSet<>(chain.votesInBlocks().successors());
-        private long admins = Members.admins(ledger::account);
+        private long admins = chain.state().admins();
 
         private final long nowMillis;
 
@@ -172,25 +169,24 @@ public final class MemberForecasts {
                     .forEach(validators::add);
             for (Transaction waiting : mempool.list(mempool.size())) {
                 PublicKey sender = waiting.body().sender();
-                if (waiting.body().payload() instanceof Payload.Join join
-                        && !status(sender).isKnown()) {
-                    set(sender, Optional.of(join.credential().grant().content().role()), 0);
-                }
+                Payloads.credential(waiting.body().payload())
+                        .filter(any -> !status(sender).isKnown())
+                        .ifPresent(credential -> set(
+                                sender, Optional.of(credential.grant().content().role()), 0));
             }
             for (Transaction waiting : mempool.decisions(chain.state(), ledger.nextHeight())) {
-                if (waiting.body().payload() instanceof Payload.ChangeMember change) {
-                    MemberChange.Content decision = change.change().content();
-                    set(decision.member(), decision.role(), decision.sequence() + 1);
-                }
+                Payloads.decision(waiting)
+                        .map(MemberChange::content)
+                        .ifPresent(decision -> set(decision.member(), decision.role(), decision.sequence() + 1));
             }
         }
 
-        Members.Status status(PublicKey key) {
+        MemberEntry status(PublicKey key) {
             return changed.getOrDefault(key, ledger.status(key));
         }
 
         void set(PublicKey key, Optional<MemberRole> role, long sequence) {
-            Members.Status after = new Members.Status(role, sequence);
+            MemberEntry after = new MemberEntry(role, sequence);
             admins += (after.is(MemberRole.ADMIN) ? 1 : 0) - (status(key).is(MemberRole.ADMIN) ? 1 : 0);
             changed.put(key, after);
             if (!after.is(MemberRole.VALIDATOR)) {
@@ -200,9 +196,10 @@ public final class MemberForecasts {
             }
         }
 
-        /** From version 2 of the rules on, an appointed validator counts only once its peer runs. */
+        /** An awaited validator counts only once its peer runs. */
         private boolean countsSoon(PublicKey key) {
-            return !isSecondVersion() || unfitness(presences.of(key, nowMillis)).isEmpty();
+            return !chain.state().has(Feature.AWAITED_VALIDATORS)
+                    || unfitness(presences.of(key, nowMillis)).isEmpty();
         }
     }
 }

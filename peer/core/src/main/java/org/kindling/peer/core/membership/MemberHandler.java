@@ -6,16 +6,17 @@ import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.core.chain.state.MemberTransactions;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
-import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.message.Message;
 
 /** Follows and reports whether this peer is a member, and has it join while it is none. */
@@ -67,20 +68,36 @@ public final class MemberHandler {
 
     /** Reports what others must object to in time, unless the block is old. */
     public void applied(Block block, long nowMillis) {
-        if (!spec.membership().isOn() || nowMillis - block.header().timeMillis() > MemberTransactions.NOTICE_MILLIS) {
+        if (!spec.membership().isOn() || nowMillis - block.header().timeMillis() > MemberRules.NOTICE_MILLIS) {
             return;
         }
-        for (Transaction transaction : block.transactions()) {
-            Payload payload = transaction.body().payload();
-            if (payload instanceof Payload.ChangeMember decision
-                    && decision.change().content().isNotice()) {
-                out.report(
-                        new MemberFact.NoticeGiven(decision.change().content().member()));
-            } else if (payload instanceof PayloadV2.RecoverKeys recover) {
-                out.report(new MemberFact.RecoveryStarted(
-                        recover.recovery().content().account()));
-            }
-        }
+        block.transactions()
+                .forEach(transaction -> warning(transaction.body().payload()).ifPresent(out::report));
+    }
+
+    private static Optional<MemberFact> warning(Payload payload) {
+        return switch (PayloadKind.of(payload)) {
+            case CHANGE_MEMBER ->
+                Optional.of(((Payload.ChangeMember) payload).change().content())
+                        .filter(MemberChange.Content::isNotice)
+                        .map(notice -> new MemberFact.NoticeGiven(notice.member()));
+            case RECOVER_KEYS ->
+                Optional.of(new MemberFact.RecoveryStarted(
+                        ((PayloadV2.RecoverKeys) payload).recovery().content().account()));
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    JOIN,
+                    SET_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME,
+                    INHERIT -> Optional.empty();
+        };
     }
 
     public void tipMoved() {
@@ -100,7 +117,7 @@ public final class MemberHandler {
         notices.dropOutdated();
         appointment.follow();
         join.showLife();
-        Members.Status status = ledger.status(self);
+        MemberEntry status = ledger.status(self);
         Optional<Fault> refusal = refusal(status, nowMillis);
         if (refusal.isPresent()) {
             report(new MemberFact.NotAdmitted(refusal.get()));
@@ -112,7 +129,7 @@ public final class MemberHandler {
         }
     }
 
-    private Optional<Fault> refusal(Members.Status status, long nowMillis) {
+    private Optional<Fault> refusal(MemberEntry status, long nowMillis) {
         if (notices.reason().isPresent()
                 || ledger.counts(self, spec.membership().isPrivate() ? validator : self)) {
             return notices.reason();

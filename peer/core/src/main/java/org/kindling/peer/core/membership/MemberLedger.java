@@ -2,8 +2,7 @@ package org.kindling.peer.core.membership;
 
 import java.util.Optional;
 import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.core.chain.state.MemberTransactions;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.operation.StorageRecovery;
 import org.kindling.peer.core.rules.Rest;
@@ -13,6 +12,7 @@ import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
@@ -36,7 +36,7 @@ public final class MemberLedger {
     private final ClockWatch clock;
     private final StorageRecovery storage;
     private final OwnVotes ownVotes;
-    private final MemberTransactions rules;
+    private final MemberRules rules;
 
     public MemberLedger(
             NetworkSpec spec,
@@ -55,11 +55,11 @@ public final class MemberLedger {
         this.sync = sync;
         this.clock = clock;
         this.storage = storage;
-        this.rules = new MemberTransactions(spec);
+        this.rules = new MemberRules(spec);
     }
 
-    Members.Status status(PublicKey key) {
-        return Members.status(this::account, key);
+    MemberEntry status(PublicKey key) {
+        return chain.state().member(key);
     }
 
     /**
@@ -73,12 +73,12 @@ public final class MemberLedger {
 
     /** Whether this key is appointed as a validator, and counts from its first sign of life. */
     boolean isAwaited(PublicKey key) {
-        return Members.isAwaited(this::account, key);
+        return chain.state().isAwaited(key);
     }
 
     /** Whether others must give this administrator notice before they end its role. */
     boolean needsNotice(PublicKey admin) {
-        return rules.needsNotice(chain.stateNow()::account, admin);
+        return rules.needsNotice(chain.stateNow(), admin);
     }
 
     /** Whether a peer with this node key that runs with this validator key has a right to links. */
@@ -88,7 +88,7 @@ public final class MemberLedger {
 
     /** Why a credential does not admit this key in the next block, apart from its signatures. */
     Optional<Fault> joinFault(PublicKey key, Credential credential) {
-        return rules.joinFault(chain.stateNow()::account, key, credential, nextHeight());
+        return rules.joinFault(chain.stateNow(), key, credential, nextHeight());
     }
 
     /**

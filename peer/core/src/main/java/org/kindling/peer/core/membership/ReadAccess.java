@@ -4,9 +4,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberRole;
@@ -25,7 +26,7 @@ public final class ReadAccess {
      */
     public static Optional<Fault> fault(
             PeerView view, PublicKey account, PublicKey signer, Optional<Credential> credential) {
-        Members.Status own = Members.status(view::account, signer);
+        MemberEntry own = StateView.of(view::account).member(signer);
         if (own.isRemoved()) {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
@@ -40,7 +41,7 @@ public final class ReadAccess {
 
     /** The keys of a pending recovery count, because the administrators have named them. */
     private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {
-        return Members.status(view::account, account).role().isPresent()
+        return StateView.of(view::account).member(account).role().isPresent()
                 && view.keys(Address.of(account))
                         .map(status -> Stream.concat(
                                         Stream.of(status.keys().signers()),

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.message.Message;
@@ -34,7 +34,7 @@ public final class RefusalNotices {
      *
      * @param status of this peer in its own ledger at that time
      */
-    private record Notice(Fault reason, PublicKey from, boolean isProven, Slot slot, Members.Status status) {}
+    private record Notice(Fault reason, PublicKey from, boolean isProven, Slot slot, MemberEntry status) {}
 
     public RefusalNotices(PeerSetup setup, MemberLedger ledger, Admission admission) {
         this.ledger = ledger;

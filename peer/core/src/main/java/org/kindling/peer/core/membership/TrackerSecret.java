@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.addressbook.Contact;
 import org.kindling.peer.core.traversal.OfferGuard;
@@ -59,7 +58,7 @@ public final class TrackerSecret implements OfferGuard {
         if (setup.spec().membership().isPrivate()
                 && !head.equals(chain.headHeader().id())) {
             head = chain.headHeader().id();
-            inLedger = Members.renewedSecret(chain.state()::account);
+            inLedger = chain.state().renewedSecret();
         }
         return inLedger;
     }
@@ -129,7 +128,7 @@ public final class TrackerSecret implements OfferGuard {
 
     /** The votes of a removed validator are needed until its removal is settled. */
     private boolean counts(PublicKey key) {
-        return Members.status(chain.state()::account, key).role().isPresent()
+        return chain.state().member(key).role().isPresent()
                 || chain.votesInBlocks().mayVote(key);
     }
 
@@ -141,7 +140,7 @@ public final class TrackerSecret implements OfferGuard {
     @Override
     public boolean shuns(PublicKey node) {
         return isClosed()
-                && Members.status(chain.state()::account, node).isRemoved()
+                && chain.state().member(node).isRemoved()
                 && !chain.votesInBlocks().mayVote(node);
     }
 

@@ -18,6 +18,7 @@ import org.kindling.peer.core.consensus.pow.WorkNetwork;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -139,7 +140,7 @@ public final class BlockTemplates implements Templates {
                 blankSeal(parent),
                 transition.ballot(blockVotes, after));
         chain.making(fields, after);
-        boolean hasClockSteps = !spec.voting().isOn() && active.rules().isSecondOrLater();
+        boolean hasClockSteps = !spec.voting().isOn() && Feature.CLOCK.isIn(active.rules());
         return new Template(
                 fields, chosen, blockVotes, hasClockSteps ? ActiveRules.nextStep(spec, time) : expiryOf(time));
     }

@@ -13,23 +13,22 @@ import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.boundary.Verdict;
-import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.peer.core.chain.state.Quota;
 import org.kindling.peer.core.chain.state.StakesInBlock;
-import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.state.TransactionRules;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MembershipRules;
 
@@ -211,25 +210,25 @@ public final class Mempool {
         }
         fault = entry.decision().isPresent()
                 ? decisionFault(entry, state, next)
-                : payloads.fault(state::account, entry.transaction(), next);
+                : payloads.fault(state, entry.transaction(), next);
         return fault.isPresent() ? fault : accountFault(entry, account).or(() -> quotaFault(entry, state));
     }
 
     private boolean expiresTooLate(WaitingTransaction entry, StateTrie state, Height next) {
-        return entry.transaction().body().expiresByTime()
-                ? entry.expiry() - ActiveRules.clockMillis(state::account) > LIFETIME_MILLIS_MAX
-                : entry.expiry() - next.value() > limits.expiryAheadMax();
+        Expiry expiry = entry.expiry();
+        return expiry instanceof Expiry.AtTime time
+                ? time.lastMillis() - state.clockMillis() > LIFETIME_MILLIS_MAX
+                : expiry.encoded() - next.value() > limits.expiryAheadMax();
     }
 
     /** The quota must cover all waiting transactions of the sender up to this one. */
     private Optional<Fault> quotaFault(WaitingTransaction entry, StateTrie state) {
-        OptionalLong left =
-                Quota.left(state::account, entry.transaction().body().sender());
-        if (left.isEmpty() || Quota.charge(state::account, entry.transaction()) == 0) {
+        OptionalLong left = Quota.left(state, entry.transaction().body().sender());
+        if (left.isEmpty() || Quota.charge(state, entry.transaction()) == 0) {
             return Optional.empty();
         }
         long waiting = index.queue(entry).between(-1, entry.nonce()).stream()
-                .mapToLong(earlier -> Quota.charge(state::account, earlier.transaction()))
+                .mapToLong(earlier -> Quota.charge(state, earlier.transaction()))
                 .sum();
         return waiting + entry.sizeBytes() > left.getAsLong() ? Optional.of(Fault.QUOTA_USED_UP) : Optional.empty();
     }
@@ -240,8 +239,7 @@ public final class Mempool {
      */
     private Optional<Fault> decisionFault(WaitingTransaction entry, StateTrie state, Height next) {
         boolean canFollow = outlookBefore(entry, state, next).fault(entry).isEmpty();
-        Optional<Fault> fault =
-                canFollow ? Optional.empty() : payloads.fault(state::account, entry.transaction(), next);
+        Optional<Fault> fault = canFollow ? Optional.empty() : payloads.fault(state, entry.transaction(), next);
         boolean isEffective = canFollow && !isGapped(entry, state.account(entry.sender()));
         boolean hasRoom = index.decisions().size() < (isEffective ? DECISIONS_MAX : RIVAL_DECISIONS_MAX);
         return fault.isPresent() || hasRoom ? fault : Optional.of(Fault.MEMPOOL_FULL);
@@ -392,16 +390,20 @@ public final class Mempool {
     }
 
     private boolean mayVoidOthers(List<Block> blocks, StateTrie state) {
-        boolean isSecond = ActiveRules.isSecondOrLater(state::account);
-        if (isSecond
-                && (size() <= ALWAYS_JUDGED_MAX || ActiveRules.of(state).rules().quotaBytes() > 0)) {
+        if (state.has(Feature.CLOCK) && size() <= ALWAYS_JUDGED_MAX || state.quotaBytes() > 0) {
             return true;
         }
-        return (isSecond || areSendersMembers)
+        return (state.has(Feature.KEY_CHANGES) || areSendersMembers)
                 && blocks.stream()
                         .flatMap(block -> block.transactions().stream())
-                        .map(transaction -> transaction.body().payload())
-                        .anyMatch(payload -> payload instanceof Payload.ChangeMember || payload instanceof PayloadV2);
+                        .anyMatch(Mempool::mayEndRightToWrite);
+    }
+
+    private static boolean mayEndRightToWrite(Transaction transaction) {
+        return switch (PayloadKind.of(transaction)) {
+            case CHANGE_MEMBER, SET_KEYS, RECOVER_KEYS, READY, RENEW_SECRET, RENAME, INHERIT -> true;
+            case TRANSFER, INSCRIPTION, NOTARISATION, STAKE, UNSTAKE, WITHDRAWAL, EXCLUSION, JOIN -> false;
+        };
     }
 
     /**
@@ -416,7 +418,7 @@ public final class Mempool {
         (isAnyVoid ? index.byId().values() : index.conditional())
                 .stream()
                         .filter(waiting -> !effective.contains(waiting.id())
-                                && payloads.fault(state::account, waiting.transaction(), next)
+                                && payloads.fault(state, waiting.transaction(), next)
                                         .isPresent())
                         .toList()
                         .forEach(index::evict);
@@ -479,7 +481,7 @@ public final class Mempool {
         accounts.add(block.header().producer());
         for (Transaction transaction : block.transactions()) {
             accounts.add(transaction.sender());
-            StateTransition.paymentsOf(transaction).forEach(payment -> accounts.add(payment.to()));
+            PayloadRules.paymentsOf(transaction).forEach(payment -> accounts.add(payment.to()));
         }
     }
 

@@ -9,11 +9,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.kindling.peer.boundary.MempoolPage;
-import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -124,10 +124,11 @@ final class MempoolIndex {
     }
 
     private void noteExpiry(WaitingTransaction waiting) {
-        if (waiting.transaction().body().expiresByTime()) {
-            earliestMillis = Math.min(earliestMillis, waiting.expiry());
+        Expiry expiry = waiting.expiry();
+        if (expiry instanceof Expiry.AtTime time) {
+            earliestMillis = Math.min(earliestMillis, time.lastMillis());
         } else {
-            earliestHeight = Math.min(earliestHeight, waiting.expiry());
+            earliestHeight = Math.min(earliestHeight, expiry.encoded());
         }
     }
 
@@ -222,7 +223,7 @@ final class MempoolIndex {
     }
 
     void dropExpired(Height next, StateTrie state) {
-        if (earliestHeight >= next.value() && earliestMillis >= ActiveRules.clockMillis(state::account)) {
+        if (earliestHeight >= next.value() && earliestMillis >= state.clockMillis()) {
             return;
         }
         byId.values().stream()

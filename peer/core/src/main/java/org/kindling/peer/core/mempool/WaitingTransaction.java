@@ -3,13 +3,14 @@ package org.kindling.peer.core.mempool;
 import java.util.Comparator;
 import java.util.Optional;
 import org.kindling.peer.boundary.MempoolPage;
-import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 
@@ -46,17 +47,26 @@ record WaitingTransaction(
 
     /** What administrators decide with it; empty for other transactions. */
     Optional<MemberChange.Content> decision() {
-        return transaction.body().payload() instanceof Payload.ChangeMember change
-                ? Optional.of(change.change().content())
-                : Optional.empty();
+        return Payloads.decision(transaction).map(MemberChange::content);
     }
 
     /** Whether it concerns stakes or members, so that transactions of others can make it void. */
     boolean isConditional() {
-        Payload payload = transaction.body().payload();
-        return !(payload instanceof Payload.Transfer
-                || payload instanceof Payload.Inscription
-                || payload instanceof Payload.Notarisation);
+        return switch (PayloadKind.of(transaction)) {
+            case TRANSFER, INSCRIPTION, NOTARISATION -> false;
+            case STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    JOIN,
+                    CHANGE_MEMBER,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME,
+                    INHERIT -> true;
+        };
     }
 
     long feeRate() {
@@ -88,12 +98,12 @@ record WaitingTransaction(
         return transaction.body().fee();
     }
 
-    long expiry() {
-        return transaction.body().expiry().value();
+    Expiry expiry() {
+        return transaction.body().validUntil();
     }
 
     boolean isExpired(Height next, StateTrie state) {
-        return ActiveRules.isPast(transaction.body().expiry(), next, state::account);
+        return state.isPast(expiry(), next);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.RuleChangeRules;
 import org.kindling.peer.core.consensus.MinerSignals;
-import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
 import org.kindling.peer.core.session.Session;
@@ -40,7 +39,7 @@ import org.kindling.protocol.message.Message;
  * <p>They travel in a kind of message that earlier releases ignore, and reach the ledger only with the first block
  * under the new rules. A link that does not know these rules gets that decision and no block.
  *
- * <p>Without validators the only approval is that of this peer's node key. It stays here, and makes the miner signal.
+ * <p>{@link Deciders} has what differs between networks with validators and those with miners alone.
  */
 public final class RuleHandler {
     /** News are collected for so long, so that no signer can make this peer exceed the rate limit of a link. */
@@ -49,8 +48,6 @@ public final class RuleHandler {
     private static final long REPEAT_MILLIS = 60_000;
     /** Changes sent to a link at a time, those with the most approvals first. */
     private static final int SENT_MAX = 16;
-    /** Checkpoints in which a validator must have voted to count as running. */
-    private static final int LATEST_CHECKPOINTS = 4;
 
     private final PeerSetup setup;
     private final Chain chain;
@@ -58,6 +55,7 @@ public final class RuleHandler {
     private final PendingOperations operations;
     private final Outbox out;
     private final RuleChangeRules rules;
+    private final Deciders deciders;
     private final SignatureRule signatures = SignatureRule.best();
     private final Proposals proposals = new Proposals();
     /** Changes in blocks, by sequence: the latest, which a reorganisation may undo, and the upgrades. */
@@ -98,6 +96,7 @@ public final class RuleHandler {
         this.operations = operations;
         this.out = out;
         this.rules = new RuleChangeRules(setup.spec());
+        this.deciders = Deciders.of(setup, chain, rules);
         this.versionInUse = chain.headHeader().version();
         for (RuleChange change : saved) {
             if (change.content().sequence() < active().sequence()) {
@@ -172,7 +171,7 @@ public final class RuleHandler {
         } else {
             long sequence = active().sequence();
             isUnsaved |= proposals.retain((content, key) -> content.sequence() >= sequence && mayApprove(key));
-            proposals.all(state.votes().voters()).forEach(change -> signReady(change, state));
+            proposals.all(state.votes().voters()).forEach(this::signReady);
             current = Stream.concat(
                             applied.tailMap(sequence, true).values().stream(),
                             proposals.all(state.votes().voters()).stream())
@@ -182,18 +181,16 @@ public final class RuleHandler {
                     .toList();
         }
         due = current.stream()
-                .filter(change -> isKnown(change) && isPossible(change) && waitOf(change) == RuleStatus.Wait.BLOCK)
+                .filter(change ->
+                        isKnown(change) && isPossible(change) && deciders.waitOf(change) == RuleStatus.Wait.BLOCK)
                 .findFirst();
         reviewedHead = chain.headHeader().id();
     }
 
-    private void signReady(RuleChange change, LedgerState state) {
+    private void signReady(RuleChange change) {
         KeyPair validator = setup.validator();
-        if (!isMined()
-                && isKnown(change)
-                && RuleChangeRules.isUpgrade(change.content(), state)
-                && rules.isApproved(change.approvers(), state)
-                && state.votes().mayVote(validator.publicKey())
+        if (isKnown(change)
+                && deciders.needsOwnReadiness(change)
                 && proposals.lacks(change.content(), validator.publicKey())) {
             proposals.addReady(change.content(), change.content().signReady(validator));
             changed();
@@ -208,56 +205,18 @@ public final class RuleHandler {
         return rules.isPossible(change.content(), active());
     }
 
-    /** An upgrade also waits until enough of the ready validators run. Rationale: the others stop with it. */
-    private RuleStatus.Wait waitOf(RuleChange change) {
-        if (isMined()) {
-            if (change.content().from().isAbove(chain.height())) {
-                return RuleStatus.Wait.HEIGHT;
-            }
-            return signals(change) < MinerSignals.NEEDED ? RuleStatus.Wait.MINERS : RuleStatus.Wait.BLOCK;
-        }
-        LedgerState state = chain.ledgerState();
-        if (!rules.isApproved(change.approvers(), state)) {
-            return RuleStatus.Wait.APPROVALS;
-        }
-        BranchFinality votes = state.votes();
-        long since = votes.slot().value()
-                - (long) LATEST_CHECKPOINTS * setup.spec().voting().checkpointSlots();
-        List<PublicKey> running = change.readyValidators().stream()
-                .filter(validator -> votes.hasVotedAfter(validator, since))
-                .toList();
-        if (RuleChangeRules.isUpgrade(change.content(), state)
-                && !votes.voters().isSupermajority(running)) {
-            return RuleStatus.Wait.VALIDATORS;
-        }
-        return RuleChangeRules.isFinal(change.content().from(), state, chain.height())
-                ? RuleStatus.Wait.BLOCK
-                : RuleStatus.Wait.HEIGHT;
-    }
-
     /** The change that a block on the head should contain. */
     public Optional<RuleChange> due() {
         review();
-        return isMined() ? Optional.empty() : due;
+        return deciders.publishesDecisions() ? due : Optional.empty();
     }
 
     // ------------------------------------------------------------------ miners
 
-    private boolean isMined() {
-        return !setup.spec().voting().isOn();
-    }
-
-    private int signals(RuleChange change) {
-        return isMined()
-                ? MinerSignals.count(
-                        chain.headersDownwards(), change.content().rules().version())
-                : 0;
-    }
-
     /** The version that a mined block on the head should have; 0 if it stays. */
     public int minedVersion() {
         review();
-        return due.filter(change -> isMined())
+        return due.filter(change -> !deciders.publishesDecisions())
                 .map(change -> change.content().rules().version())
                 .orElse(0);
     }
@@ -266,7 +225,7 @@ public final class RuleHandler {
     public int signalledVersion() {
         review();
         return current.stream()
-                .filter(change -> isMined() && isKnown(change) && isPossible(change))
+                .filter(change -> !deciders.publishesDecisions() && isKnown(change) && isPossible(change))
                 .map(RuleChange::content)
                 .filter(content -> chain.height().value() + MinerSignals.NEEDED
                         >= content.from().value())
@@ -281,7 +240,7 @@ public final class RuleHandler {
     public void settled(LinkId link) {
         review();
         current.stream()
-                .limit(isMined() ? 0 : SENT_MAX)
+                .limit(deciders.publishesDecisions() ? SENT_MAX : 0)
                 .forEach(change -> out.send(link, new Message.Proposal(change)));
     }
 
@@ -292,7 +251,7 @@ public final class RuleHandler {
      */
     public boolean applied(Block block) {
         boolean isNew = block.header().version() > versionInUse;
-        if (isMined() && isNew) {
+        if (!deciders.publishesDecisions() && isNew) {
             out.report(new RuleFact.Changed(block.height(), block.header().version(), 0));
         }
         versionInUse = Math.max(versionInUse, block.header().version());
@@ -326,31 +285,10 @@ public final class RuleHandler {
     /** A link has ended with a Goodbye. */
     public void onGoodbye(Fault reason) {
         review();
-        if (!isTurnedAway && reason == Fault.WRONG_VERSION && unknownVersion() > 0) {
+        if (!isTurnedAway && reason == Fault.WRONG_VERSION && deciders.unknownVersion(current) > 0) {
             isTurnedAway = true;
             turnedAwayAt = chain.votesInBlocks().slot();
         }
-    }
-
-    /** The latest version that the network has decided on and this peer does not know; 0 if there is none. */
-    private int unknownVersion() {
-        if (isMined()) {
-            return chain.headersDownwards()
-                    .limit(MinerSignals.WINDOW)
-                    .mapToInt(MinerSignals::of)
-                    .distinct()
-                    .filter(version -> version > setup.rulesVersionMax()
-                            && MinerSignals.count(chain.headersDownwards(), version) > MinerSignals.WINDOW / 2)
-                    .findFirst()
-                    .orElse(0);
-        }
-        LedgerState state = chain.ledgerState();
-        return current.stream()
-                .filter(change ->
-                        !isKnown(change) && rules.isApproved(change.approvers(), state) && rules.isReady(change, state))
-                .mapToInt(change -> change.content().rules().version())
-                .max()
-                .orElse(0);
     }
 
     /**
@@ -366,7 +304,7 @@ public final class RuleHandler {
     public void wake(long nowMillis, boolean canWrite) {
         review();
         boolean goesOn = chain.votesInBlocks().finalised().slot().isAfter(turnedAwayAt);
-        int needed = isTurnedAway && !goesOn ? unknownVersion() : 0;
+        int needed = isTurnedAway && !goesOn ? deciders.unknownVersion(current) : 0;
         if (needed > versionNeeded) {
             out.report(new RuleFact.UpdateNeeded(needed));
         }
@@ -397,7 +335,7 @@ public final class RuleHandler {
     // ------------------------------------------------------------------ status
 
     public boolean mayApprove(PublicKey key) {
-        return isMined() ? key.equals(setup.key().publicKey()) : rules.mayApprove(key, chain.ledgerState());
+        return deciders.mayApprove(key);
     }
 
     public RuleStatus status(long restsUntilMillis) {
@@ -409,21 +347,12 @@ public final class RuleHandler {
                 restsUntilMillis,
                 current.stream()
                         .filter(this::isPossible)
-                        .map(change ->
-                                new RuleStatus.Proposal(change, waitOf(change), unready(change), signals(change)))
+                        .map(change -> new RuleStatus.Proposal(
+                                change, deciders.waitOf(change), deciders.unready(change), deciders.signals(change)))
                         .toList(),
                 sessions.settled().stream()
                         .filter(session -> KnownVersion.of(session.agent()) < setup.rulesVersionMax())
                         .map(Session::node)
                         .toList());
-    }
-
-    private List<PublicKey> unready(RuleChange change) {
-        List<PublicKey> ready = change.readyValidators();
-        return !isMined() && RuleChangeRules.isUpgrade(change.content(), chain.ledgerState())
-                ? chain.votesInBlocks().voters().keys().stream()
-                        .filter(validator -> !ready.contains(validator))
-                        .toList()
-                : List.of();
     }
 }

@@ -26,9 +26,9 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.VouchedBlock;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.message.SnapshotStep;
 
@@ -117,7 +117,7 @@ public final class SnapshotJoin {
     }
 
     private boolean hasSnapshots(Session session) {
-        return Math.min(setup.rulesVersionMax(), KnownVersion.of(session.agent())) >= RuleSet.SECOND_VERSION
+        return Feature.SNAPSHOTS.isIn(Math.min(setup.rulesVersionMax(), KnownVersion.of(session.agent())))
                 && !forgers.containsKey(session.node());
     }
 

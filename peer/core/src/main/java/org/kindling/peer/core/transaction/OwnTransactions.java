@@ -18,17 +18,16 @@ import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
 import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.mempool.Origin;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.message.Message;
@@ -374,15 +373,12 @@ public final class OwnTransactions {
     /** Whether a later change of its member is in the ledger already. */
     private static boolean isOvertaken(Transaction transaction, Chain chain) {
         return decision(transaction)
-                .filter(content ->
-                        Members.status(chain.state()::account, content.member()).sequence() > content.sequence())
+                .filter(content -> chain.state().member(content.member()).sequence() > content.sequence())
                 .isPresent();
     }
 
     private static Optional<MemberChange.Content> decision(Transaction transaction) {
-        return transaction.body().payload() instanceof Payload.ChangeMember change
-                ? Optional.of(change.change().content())
-                : Optional.empty();
+        return Payloads.decision(transaction).map(MemberChange::content);
     }
 
     private void reportReverted(Transaction transaction, Optional<Fault> fault, Outbox out) {

@@ -23,9 +23,9 @@ import org.kindling.peer.core.validation.CheckTransactions;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -106,10 +106,11 @@ public final class SubmissionHandler {
 
     /** Why this peer takes no further transaction like this one now. */
     private Optional<Fault> overload(Transaction transaction, long nowMillis) {
-        Payload payload = transaction.body().payload();
         boolean isUrgent =
-                payload instanceof Payload.ChangeMember && mempool.isUrgent(transaction, chain.stateNow(), next());
-        if (!own.hasRoom(spec.voting().isOn(), isUrgent || payload instanceof Payload.GoOn)) {
+                Payloads.decision(transaction).isPresent() && mempool.isUrgent(transaction, chain.stateNow(), next());
+        if (!own.hasRoom(
+                spec.voting().isOn(),
+                isUrgent || Payloads.exclusion(transaction).isPresent())) {
             return Optional.of(Fault.TOO_MANY_UNSETTLED);
         }
         return isUrgent || backpressure.hasRoom(transaction, nowMillis) || mempool.isOutbidBy(transaction)

@@ -3,6 +3,7 @@ package org.kindling.peer.core.validation;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
@@ -48,7 +49,7 @@ public final class VerifiedTransaction {
     }
 
     /** Checks signatures inside a payload; true for payloads without any. */
-    private record ApprovalCheck(PublicKey sender, SignatureRule rule) implements Payload.Cases<Boolean> {
+    private record ApprovalCheck(PublicKey sender, SignatureRule rule) implements PayloadCases<Boolean> {
         @Override
         public Boolean transfer(Payload.Transfer transfer) {
             return true;
@@ -95,9 +96,33 @@ public final class VerifiedTransaction {
         }
 
         @Override
-        public Boolean ofVersion2(PayloadV2 payload) {
-            return !(payload instanceof PayloadV2.RecoverKeys recover)
-                    || recover.recovery().isTrulySigned(rule);
+        public Boolean setKeys(PayloadV2.SetKeys payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean recoverKeys(PayloadV2.RecoverKeys payload) {
+            return payload.recovery().isTrulySigned(rule);
+        }
+
+        @Override
+        public Boolean ready(PayloadV2.Ready payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean renewSecret(PayloadV2.RenewSecret payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean rename(PayloadV2.Rename payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean inherit(PayloadV2.Inherit payload) {
+            return true;
         }
     }
 }

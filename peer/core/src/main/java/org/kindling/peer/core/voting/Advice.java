@@ -9,6 +9,7 @@ import org.kindling.peer.boundary.Remedy.Kind;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Role;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Voting;
 
 /** Chooses the remedies that {@code status} and {@code doctor} print, and that the lab's operator follows. */
@@ -114,7 +115,8 @@ public final class Advice {
 
     private static boolean canExclude(PeerView view) {
         return view.spec().voting().stall() == Voting.Stall.OPERATOR
-                || view.spec().membership().isOn() && view.rules().active().isSecondOrLater();
+                || view.spec().membership().isOn()
+                        && Feature.EXCLUSION_BY_ADMINISTRATORS.isIn(view.rules().active());
     }
 
     private static List<Remedy> forStall(PeerView view) {

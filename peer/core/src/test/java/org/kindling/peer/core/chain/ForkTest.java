@@ -15,8 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
-import org.kindling.peer.core.chain.state.KeyTransactions;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.chain.state.RuleChangeRules;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.trie.StateTrie;
@@ -168,11 +166,8 @@ class ForkTest {
                         .state()
                         .account(Address.of(ADMIN.publicKey()))
                         .balance());
-        assertThat(Members.status(state::account, ANNA.publicKey()).role()).contains(MemberRole.MEMBER);
-        assertThat(KeyTransactions.status(state::account, Address.of(ANNA.publicKey()))
-                        .orElseThrow()
-                        .keys()
-                        .recoveryMillis())
+        assertThat(state.member(ANNA.publicKey()).role()).contains(MemberRole.MEMBER);
+        assertThat(state.keys(Address.of(ANNA.publicKey())).orElseThrow().keys().recoveryMillis())
                 .isEqualTo(1_000);
     }
 

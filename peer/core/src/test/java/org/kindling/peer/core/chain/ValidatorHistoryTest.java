@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -184,7 +183,7 @@ final class ValidatorHistoryTest {
                     spec.id(),
                     key,
                     Optional.of(role),
-                    Members.status(chain.chain().state()::account, key).sequence());
+                    chain.chain().state().member(key).sequence());
             send(FOUNDER, new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(FOUNDER)))));
         }
 

@@ -71,8 +71,8 @@ public final class LabDisk implements Archive {
     private long busyUntilNanos;
     private int stalledSyncs;
     private int replacements;
-    /** What the validator key has signed, as recorded outside this disk; null if there is no such record. */
-    private @Nullable LastSigned recorded = LastSigned.NOTHING;
+    /** What the validator key has signed, as recorded outside this disk. */
+    private LastSigned recorded = LastSigned.NOTHING;
 
     private long recordedNanos;
 
@@ -162,7 +162,7 @@ public final class LabDisk implements Archive {
 
     private void record() {
         long nanos = simulation.eventQueue().nanos();
-        if (recorded != null && nanos >= recordedNanos + RECORD_NANOS) {
+        if (nanos >= recordedNanos + RECORD_NANOS) {
             recordedNanos = nanos;
             recorded = recorded.and(synced.signed);
         }
@@ -212,7 +212,7 @@ public final class LabDisk implements Archive {
     public void takeOver() {
         takeOverAt = owner.incarnation() + 1;
         synced.signed = synced.signed.withoutTwin();
-        recorded = recorded == null ? null : recorded.withoutTwin();
+        recorded = recorded.withoutTwin();
     }
 
     /** Gives a stopped peer the blocks of the other side of a conflict, as {@code network rejoin} does. */
@@ -226,11 +226,11 @@ public final class LabDisk implements Archive {
         replace(next);
     }
 
-    private Signatures signatures(LastSigned elsewhere) {
+    private Signatures signatures(LastSigned recorded) {
         if (takeOverAt > 0 && takeOverAt == owner.incarnation()) {
             return Signatures.ABANDONED;
         }
-        if (synced.signed.isBehind(elsewhere)) {
+        if (synced.signed.isBehind(recorded)) {
             return Signatures.MISSING;
         }
         return synced.signed.equals(LastSigned.NOTHING) ? withoutSignature : Signatures.ON_DISK;
@@ -247,12 +247,6 @@ public final class LabDisk implements Archive {
         return replacements;
     }
 
-    /** Deletes the record outside this disk of what the validator key has signed; none is written any more. */
-    public void loseSignerRecord() {
-        recorded = null;
-        simulation.faultCounts().count("signer-record-lost");
-    }
-
     /** What the peer recovers at its next start. */
     public RecoveredState recoveredState() {
         List<BlockHeader> headers = new ArrayList<>(synced.blocks.size());
@@ -260,17 +254,16 @@ public final class LabDisk implements Archive {
                 .map(Block::header)
                 .filter(header -> !synced.frozen.contains(header))
                 .forEach(headers::add);
-        LastSigned elsewhere = recorded == null ? LastSigned.NOTHING : recorded;
         return new RecoveredState(
                 headers,
                 Optional.ofNullable(synced.snapshot),
                 List.copyOf(synced.transactions.values()),
                 synced.book,
                 synced.sequence,
-                synced.signed.and(elsewhere),
+                synced.signed.and(recorded),
                 Optional.ofNullable(synced.lastFinal),
                 List.copyOf(synced.certificates),
-                signatures(elsewhere),
+                signatures(recorded),
                 synced.dropped,
                 synced.proposals);
     }

@@ -9,8 +9,8 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.core.chain.state.MemberTransactions;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
@@ -28,13 +28,13 @@ import org.kindling.protocol.message.Message;
  * gets the blocks that prove it.
  */
 final class NoBlocksForOutsiders implements Invariant {
-    private final MemberTransactions rules;
+    private final MemberRules rules;
     private final Map<PublicKey, PeerPlan> plans = new HashMap<>();
     private final Map<LabPeer, Map<LinkId, PublicKey>> links = new HashMap<>();
     private final Map<LabPeer, Height> heights = new HashMap<>();
 
     NoBlocksForOutsiders(NetworkSpec spec) {
-        this.rules = new MemberTransactions(spec);
+        this.rules = new MemberRules(spec);
     }
 
     @Override
@@ -81,7 +81,7 @@ final class NoBlocksForOutsiders implements Invariant {
         Height parting = ledger.finality().agreedHeight();
         VotingRules voting = VotingRules.of(ledger.spec());
         return ledger.finality().hasConflict()
-                && Members.status(ledger::account, to.key().publicKey()).isKnown()
+                && StateView.of(ledger::account).member(to.key().publicKey()).isKnown()
                 && PersistBeforeSend.headersIn(message).stream()
                         .allMatch(header -> header.height().isAbove(parting))
                 && LongStream.range(parting.value() + 1, highestIn(message).value() - 1)

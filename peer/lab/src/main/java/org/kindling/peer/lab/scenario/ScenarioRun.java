@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.core.Peer;
-import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabTracker;
 import org.kindling.peer.lab.engine.Partitions;

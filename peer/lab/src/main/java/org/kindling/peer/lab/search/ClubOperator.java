@@ -20,10 +20,11 @@ import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Checkpoint;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 
 /**
@@ -138,9 +139,10 @@ final class ClubOperator {
                 && SmallClub.blocksOf(view).stream()
                         .filter(block -> !block.height().isAbove(view.finality().lastHeight()))
                         .flatMap(block -> block.transactions().stream())
-                        .anyMatch(transaction -> transaction.body().payload() instanceof Payload.ChangeMember decision
-                                && decision.change().content().member().equals(validator)
-                                && decision.change().content().role().isEmpty());
+                        .flatMap(transaction -> Payloads.decision(transaction).stream())
+                        .map(MemberChange::content)
+                        .anyMatch(decision -> decision.member().equals(validator)
+                                && decision.role().isEmpty());
     }
 
     private static String adviceAt(LabPeer machine) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
@@ -20,12 +21,17 @@ import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -164,12 +170,9 @@ final class ForkCheck {
     private long finalUnits(Address address) {
         long units = old.account(address).balance().units();
         for (Transaction transaction : unfinal) {
-            if (transaction.body().payload() instanceof Payload.Transfer transfer) {
-                units += transaction.sender().equals(address) ? transfer.units().units() : 0;
-                units -= transfer.payments().stream()
-                        .filter(payment -> payment.to().equals(address))
-                        .mapToLong(payment -> payment.amount().units())
-                        .sum();
+            for (Payment payment : Payloads.payments(transaction)) {
+                units += transaction.sender().equals(address) ? payment.amount().units() : 0;
+                units -= payment.to().equals(address) ? payment.amount().units() : 0;
             }
         }
         return units;
@@ -181,18 +184,35 @@ final class ForkCheck {
         blocks.stream()
                 .flatMap(block -> block.transactions().stream())
                 .map(Transaction::body)
-                .forEach(body -> {
-                    if (body.payload() instanceof Payload.Join join) {
-                        names.put(
-                                body.sender(),
-                                join.credential().grant().content().name());
-                    } else if (body.payload() instanceof PayloadV2.Rename rename) {
-                        names.put(rename.member(), rename.name());
-                    } else if (body.payload() instanceof PayloadV2.Inherit inherit) {
-                        inherit.part().members().forEach(member -> names.put(member.key(), member.name()));
-                    }
-                });
+                .flatMap(ForkCheck::named)
+                .forEach(member -> names.put(member.key(), member.name()));
         return names;
+    }
+
+    private static Stream<Inheritance.Member> named(TransactionBody body) {
+        Payload payload = body.payload();
+        return switch (PayloadKind.of(payload)) {
+            case JOIN ->
+                Stream.of(new Inheritance.Member(
+                        body.sender(),
+                        ((Payload.Join) payload).credential().grant().content().name()));
+            case RENAME ->
+                Stream.of(new Inheritance.Member(
+                        ((PayloadV2.Rename) payload).member(), ((PayloadV2.Rename) payload).name()));
+            case INHERIT -> ((PayloadV2.Inherit) payload).part().members().stream();
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    CHANGE_MEMBER,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET -> Stream.empty();
+        };
     }
 
     private <T> void expect(String what, T before, T after) {

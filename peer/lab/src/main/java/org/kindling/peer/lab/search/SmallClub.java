@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.Peer;
-import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Partitions;
 import org.kindling.peer.lab.engine.Simulation;

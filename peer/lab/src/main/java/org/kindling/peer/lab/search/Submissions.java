@@ -17,6 +17,7 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
@@ -104,11 +105,11 @@ final class Submissions implements StepListener {
                 .map(reason -> switch (reason.fault()) {
                     case NONCE_USED, CONFLICTING_TRANSACTION -> body.nonce() != next || isExpired;
                     case TRANSACTION_EXPIRED -> isExpired;
-                    default -> !(body.payload() instanceof Payload.Transfer);
+                    default -> !Payloads.isTransfer(one.transaction());
                 })
                 .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()
                         && (body.nonce() > next
-                                || (isExpired || !(body.payload() instanceof Payload.Transfer))
+                                || (isExpired || !Payloads.isTransfer(one.transaction()))
                                         && view.delay(one.transaction()).isVoid()));
     }
 

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Transaction;
@@ -120,8 +120,6 @@ public record HistoryLine(
     }
 
     private List<Payment> payments() {
-        return transaction.isPresent() && transaction.get().body().payload() instanceof Payload.Transfer transfer
-                ? transfer.payments()
-                : List.of();
+        return transaction.map(Payloads::payments).orElse(List.of());
     }
 }

@@ -1,16 +1,19 @@
 package org.kindling.peer.core.chain.state;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MemberName;
 
 /** The names of members. They are not in the state, but follow from the transactions of a chain, oldest first. */
@@ -24,22 +27,39 @@ public final class GivenNames {
     public record Name(String stored, Hash transaction) {}
 
     public void add(Transaction transaction) {
-        Payload payload = transaction.body().payload();
-        if (payload instanceof Payload.Join join) {
-            names.put(
-                    transaction.body().sender(),
-                    new Name(join.credential().grant().content().name(), transaction.id()));
-        } else if (payload instanceof PayloadV2.Rename rename) {
-            names.put(rename.member(), new Name(rename.name(), transaction.id()));
-        } else if (payload instanceof PayloadV2.Inherit inherit) {
-            // A member may join a fork before its part arrives, with an invitation that has no name.
-            for (Inheritance.Member member : inherit.part().members()) {
-                names.merge(
-                        member.key(),
-                        new Name(member.name(), transaction.id()),
-                        (joined, inherited) -> joined.stored().isEmpty() ? inherited : joined);
-            }
-        }
+        boolean isInherited = PayloadKind.of(transaction) == PayloadKind.INHERIT;
+        // A member may join a fork before its part arrives, with an invitation that has no name.
+        givenBy(transaction.body())
+                .forEach(given -> names.merge(
+                        given.key(),
+                        new Name(given.name(), transaction.id()),
+                        (earlier, later) -> isInherited && !earlier.stored().isEmpty() ? earlier : later));
+    }
+
+    private static List<Inheritance.Member> givenBy(TransactionBody body) {
+        Payload payload = body.payload();
+        return switch (PayloadKind.of(payload)) {
+            case JOIN ->
+                List.of(new Inheritance.Member(
+                        body.sender(),
+                        ((Payload.Join) payload).credential().grant().content().name()));
+            case RENAME ->
+                List.of(new Inheritance.Member(
+                        ((PayloadV2.Rename) payload).member(), ((PayloadV2.Rename) payload).name()));
+            case INHERIT -> ((PayloadV2.Inherit) payload).part().members();
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    CHANGE_MEMBER,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET -> List.of();
+        };
     }
 
     /** The latest name of a present or former member. */

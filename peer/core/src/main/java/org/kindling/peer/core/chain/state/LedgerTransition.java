@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.HeaderRules;
@@ -15,7 +16,9 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -23,7 +26,6 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
@@ -36,32 +38,6 @@ import org.kindling.protocol.ledger.TwoVotes;
  * ({@link BranchFinality}).
  */
 public final class LedgerTransition {
-    private static final Payload.Cases<Optional<Recovery>> RECOVERY = new ValidatorPayloads<>() {
-        @Override
-        Optional<Recovery> other() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Recovery> stake(Payload.Stake stake) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Recovery> unstake(Payload.Unstake unstake) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Recovery> withdrawal(Payload.Withdrawal withdrawal) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Recovery> goOn(Payload.GoOn goOn) {
-            return Optional.of(goOn.recovery());
-        }
-    };
 
     private final NetworkSpec spec;
     private final HeaderRules rules;
@@ -69,7 +45,7 @@ public final class LedgerTransition {
     private final Issuance issuance;
     private final VoteRewards rewards;
     private final RuleChangeRules ruleChanges;
-    private final MemberTransactions members;
+    private final MemberRules members;
 
     /**
      * The parts of a block that change the state.
@@ -137,7 +113,7 @@ public final class LedgerTransition {
         this.issuance = new Issuance(spec);
         this.rewards = new VoteRewards(spec);
         this.ruleChanges = new RuleChangeRules(spec);
-        this.members = new MemberTransactions(spec);
+        this.members = new MemberRules(spec);
     }
 
     /** Applies a block with this content. */
@@ -200,12 +176,12 @@ public final class LedgerTransition {
             return earlier.mined(content.version());
         }
         ActiveRules active = content.votes().ruleChange().map(earlier::after).orElse(earlier);
-        if (!active.rules().isSecondOrLater()) {
+        if (!Feature.REST.isIn(active.rules())) {
             return active;
         }
         Slot slot = spec.slotAt(content.timeMillis());
         boolean unstakes = content.transactions().stream()
-                .anyMatch(transaction -> transaction.body().payload() instanceof Payload.Unstake);
+                .anyMatch(transaction -> PayloadKind.of(transaction) == PayloadKind.UNSTAKE);
         long locked =
                 unstakes ? content.height().value() + spec.voting().staking().lockedBlocks() : active.locked();
         boolean endsRest = earlier.isSettled(votes);
@@ -233,13 +209,11 @@ public final class LedgerTransition {
         Map<PublicKey, Long> stakes = stakes(before.votes(), after.stakes().stakes());
         stakes.putAll(after.stakes().appointed());
         for (TwoVotes proof : content.votes().guilt()) {
-            boolean isNewProof =
-                    before.votes().isOurs(proof) && !StakeTransfer.isGuilty(changes::account, proof.validator());
+            boolean isNewProof = before.votes().isOurs(proof) && !changes.isGuilty(proof.validator());
             if (!isNewProof) {
                 return new Result.Refused(Fault.BLOCK_GUILT);
             }
-            Address mark = Bond.guilt(proof.validator());
-            changes.put(mark, new Account(changes.account(mark).balance(), 1));
+            changes.setGuilty(proof.validator());
             stakes.put(proof.validator(), 0L);
         }
         Map<Address, Amount> earned = rewards.of(content.timeMillis(), content.producer(), content.votes());
@@ -249,17 +223,17 @@ public final class LedgerTransition {
             earned.forEach(changes::credit);
         }
         Amount supplyAfter = fitsSupply ? supply.plus(total) : supply;
-        List<Recovery> recoveries = recoveries(content.transactions(), active);
-        List<Recovery> ofAdministrators = recoveries.stream()
-                .filter(recovery ->
-                        active.rules().isSecondOrLater() && members.isApproved(before.accounts()::account, recovery))
+        List<Recovery> exclusions = exclusions(content.transactions(), active);
+        List<Recovery> ofAdministrators = exclusions.stream()
+                .filter(exclusion -> Feature.EXCLUSION_BY_ADMINISTRATORS.isIn(active.rules())
+                        && members.isApproved(before.accounts(), exclusion))
                 .toList();
         BranchFinality.Child child = new BranchFinality.Child(
                 spec.slotAt(content.timeMillis()),
                 content.parent(),
                 content.votes().cast(),
                 stakes,
-                recoveries,
+                exclusions,
                 ofAdministrators,
                 active.woken());
         return before.votes()
@@ -267,25 +241,26 @@ public final class LedgerTransition {
                 .fold(
                         votes -> {
                             ofAdministrators.stream()
-                                    .flatMap(recovery -> recovery.content().absent().stream())
+                                    .flatMap(exclusion -> exclusion.content().absent().stream())
                                     .filter(key -> votes.stakeOf(key) == 0)
-                                    .forEach(key -> MemberTransactions.excluded(changes, key));
+                                    .forEach(key -> MemberRules.exclude(changes, key));
                             return new Result.Moved(new LedgerState(changes.applied(), supplyAfter, votes));
                         },
                         Result.Refused::new);
     }
 
     /** None if no key may make such statements. */
-    private List<Recovery> recoveries(List<Transaction> transactions, ActiveRules active) {
-        List<Recovery> recoveries = new ArrayList<>();
-        boolean mayAdministrators = spec.membership().isOn() && active.rules().isSecondOrLater();
+    private List<Recovery> exclusions(List<Transaction> transactions, ActiveRules active) {
+        List<Recovery> exclusions = new ArrayList<>();
+        boolean mayAdministrators =
+                spec.membership().isOn() && Feature.EXCLUSION_BY_ADMINISTRATORS.isIn(active.rules());
         if (spec.voting().operators().keys().isEmpty() && !mayAdministrators) {
-            return recoveries;
+            return exclusions;
         }
         for (Transaction transaction : transactions) {
-            transaction.body().payload().fold(RECOVERY).ifPresent(recoveries::add);
+            Payloads.exclusion(transaction).ifPresent(exclusions::add);
         }
-        return recoveries;
+        return exclusions;
     }
 
     /** The new stakes of all validators whose stakes the block changes. */
@@ -300,7 +275,7 @@ public final class LedgerTransition {
         if (!spec.voting().isOn()) {
             return BlockHeader.Ballot.NONE;
         }
-        boolean isWhole = ActiveRules.isSecondOrLater(after.accounts()::account);
+        boolean isWhole = after.accounts().has(Feature.SNAPSHOTS);
         return new BlockHeader.Ballot(
                 votes.root(),
                 after.votes().voters().root(),

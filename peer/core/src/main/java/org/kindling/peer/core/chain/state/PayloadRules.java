@@ -1,83 +1,110 @@
 package org.kindling.peer.core.chain.state;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.kindling.peer.core.chain.trie.StateChanges;
+import org.kindling.peer.core.chain.entry.StateEditor;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.PayloadRule;
+import org.kindling.peer.core.chain.payload.RuleContext;
+import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
-import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.membership.MembershipRules;
 
-/** Rules for transactions that depend on the state or change more than balances: stakes, members, keys and quota. */
+/**
+ * Judges and applies a transaction by the state, apart from its cost: first what holds for all payloads, then the {@link
+ * PayloadRule} of its kind.
+ */
 public final class PayloadRules {
-    private final StakeTransfer staking;
-    private final MemberTransactions members;
-    private final KeyTransactions keys;
-    private final InheritanceRules inheritance;
+    private final NetworkSpec spec;
+    private final InheritanceGate inheritance;
 
     public PayloadRules(NetworkSpec spec) {
-        this.staking = new StakeTransfer(spec);
-        this.members = new MemberTransactions(spec);
-        this.keys = new KeyTransactions(spec);
-        this.inheritance = new InheritanceRules(spec);
+        this.spec = spec;
+        this.inheritance = new InheritanceGate(spec);
+    }
+
+    /** What a transaction credits to other accounts. */
+    public static List<Payment> paymentsOf(Transaction transaction) {
+        return RuleSelector.of(transaction).payments();
+    }
+
+    /** Whether only administrators, or the spec, can permit this transaction. */
+    static boolean isAdministration(StateView state, Transaction transaction) {
+        TransactionBody body = transaction.body();
+        return body.payload().isFree() || RuleSelector.of(transaction).administers(state, body.sender());
     }
 
     /**
-     * The fault of this transaction in the block at this height, apart from its cost; empty if it has none.
+     * The first fault of this transaction in the block at this height; empty if it has none.
      *
-     * @param accounts the accounts before the transaction
+     * @param state before the transaction
      */
-    public Optional<Fault> fault(Function<Address, Account> accounts, Transaction transaction, Height height) {
-        Optional<Fault> fault = versionFault(accounts, transaction);
-        if (fault.isEmpty()) {
-            fault = members.fault(accounts, transaction, height);
+    public Optional<Fault> fault(StateView state, Transaction transaction, Height height) {
+        PayloadRule rule = RuleSelector.of(transaction);
+        long version = state.rulesVersion();
+        boolean hasKeyChanges = Feature.KEY_CHANGES.isIn(version);
+        if (!rule.feature().isIn(version) || transaction.body().signers().isPresent() && !hasKeyChanges) {
+            return Optional.of(Fault.RULES_TOO_OLD);
         }
-        return fault.isPresent() ? fault : staking.fault(accounts, transaction, height);
-    }
-
-    private Optional<Fault> versionFault(Function<Address, Account> accounts, Transaction transaction) {
-        if (!ActiveRules.isSecondOrLater(accounts)) {
-            return needsSecondVersion(transaction.body()) ? Optional.of(Fault.RULES_TOO_OLD) : Optional.empty();
+        Optional<Fault> closed = inheritance.fault(state, transaction);
+        if (closed.isPresent()) {
+            return closed;
         }
-        Optional<Fault> fault = inheritance.fault(accounts, transaction);
-        if (fault.isEmpty()) {
-            fault = keys.fault(accounts, transaction);
+        if (hasKeyChanges && !isAuthorised(state, transaction)) {
+            return Optional.of(Fault.WRONG_SIGNERS);
         }
-        return fault.isPresent() ? fault : Quota.fault(accounts, transaction);
+        if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction)) {
+            return Optional.of(Fault.QUOTA_USED_UP);
+        }
+        return isStranger(state, transaction.body())
+                ? Optional.of(Fault.NOT_A_MEMBER)
+                : rule.fault(state, new RuleContext(spec, transaction, height));
     }
 
-    /** Whether it has anything that earlier releases cannot decode. */
-    private static boolean needsSecondVersion(TransactionBody body) {
-        Payload payload = body.payload();
-        return body.signers().isPresent()
-                || payload instanceof PayloadV2
-                || payload instanceof Payload.Transfer transfer
-                        && transfer.reference().isPresent()
-                || payload instanceof Payload.Join join
-                        && join.credential().grant().content().role() == MemberRole.VALIDATOR_ADMIN
-                || payload instanceof Payload.ChangeMember change
-                        && (change.change().content().isNotice()
-                                || change.change().content().role().equals(Optional.of(MemberRole.VALIDATOR_ADMIN)));
+    /** A role stays with its key, so that key administers by itself as long as it spends nothing. */
+    private static boolean isAuthorised(StateView state, Transaction transaction) {
+        TransactionBody body = transaction.body();
+        if (body.signers().isEmpty()
+                && (!state.hasKeyChanges() || body.fee().isZero() && isAdministration(state, transaction))) {
+            return true;
+        }
+        Signers own = Signers.of(body.sender());
+        return state.keys(Address.of(body.sender()))
+                .map(status -> status.keys().signers())
+                .orElse(own)
+                .equals(body.signers().orElse(own));
     }
 
-    /** Applies a transaction without faults whose cost is already debited. */
-    void apply(StateChanges accounts, StakeTransfer.Changes stakes, Transaction transaction, Height height) {
-        Quota.apply(accounts, transaction);
-        applyToValidators(accounts, stakes, transaction, height);
-        KeyTransactions.apply(accounts, transaction);
-        InheritanceRules.apply(accounts, transaction);
+    /** In a community only members write. The rule of a free payload has its own condition. */
+    private boolean isStranger(StateView state, TransactionBody body) {
+        return spec.membership().access() == MembershipRules.Access.COMMUNITY
+                && !body.payload().isFree()
+                && state.member(body.sender()).role().isEmpty();
     }
 
-    /** Applies only what decides who validates. */
-    void applyToValidators(
-            StateChanges accounts, StakeTransfer.Changes stakes, Transaction transaction, Height height) {
-        staking.apply(accounts, stakes, transaction, height);
-        members.apply(accounts, stakes, transaction);
+    /** Applies a transaction without faults, whose cost is debited and whose payments are credited. */
+    void apply(StateEditor state, StakeChanges stakes, Transaction transaction, Height height) {
+        Quota.apply(state, transaction);
+        RuleSelector.of(transaction).apply(state, stakes, new RuleContext(spec, transaction, height));
+    }
+
+    /** Applies only what concerns validators and members, which needs no account of a user. */
+    void applyToValidators(StateEditor state, StakeChanges stakes, Transaction transaction, Height height) {
+        boolean isFollowed = switch (PayloadKind.of(transaction)) {
+            case STAKE, UNSTAKE, WITHDRAWAL, EXCLUSION, READY, JOIN, CHANGE_MEMBER, RENAME, RENEW_SECRET -> true;
+            case TRANSFER, INSCRIPTION, NOTARISATION, SET_KEYS, RECOVER_KEYS, INHERIT -> false;
+        };
+        if (isFollowed) {
+            RuleSelector.of(transaction).apply(state, stakes, new RuleContext(spec, transaction, height));
+        }
     }
 }

@@ -46,7 +46,7 @@ public final class RuleChangeRules {
     /** Administrators decide, or validators in a network without members. */
     public boolean mayApprove(PublicKey key, LedgerState state) {
         return spec.membership().isOn()
-                ? Members.status(state.accounts()::account, key).is(MemberRole.ADMIN)
+                ? state.accounts().member(key).is(MemberRole.ADMIN)
                 : state.votes().voters().contains(key);
     }
 

@@ -1,12 +1,13 @@
 package org.kindling.peer.core.chain.state;
 
 import java.util.Optional;
+import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -18,51 +19,9 @@ import org.kindling.protocol.membership.MemberRole;
  * is limited, too.
  */
 public final class StakesInBlock {
-    /** Whether a payload changes the stake of a validator. */
-    private static final Payload.Cases<Boolean> CHANGES_STAKE = new ValidatorPayloads<>() {
-        @Override
-        Boolean other() {
-            return false;
-        }
-
-        @Override
-        public Boolean stake(Payload.Stake stake) {
-            return true;
-        }
-
-        @Override
-        public Boolean unstake(Payload.Unstake unstake) {
-            return true;
-        }
-
-        @Override
-        public Boolean withdrawal(Payload.Withdrawal withdrawal) {
-            return false;
-        }
-
-        @Override
-        public Boolean goOn(Payload.GoOn goOn) {
-            return false;
-        }
-
-        @Override
-        public Boolean join(Payload.Join join) {
-            return join.credential().grant().content().role().includes(MemberRole.VALIDATOR);
-        }
-
-        @Override
-        public Boolean changeMember(Payload.ChangeMember change) {
-            return true;
-        }
-
-        @Override
-        public Boolean ofVersion2(PayloadV2 payload) {
-            return payload instanceof PayloadV2.Ready;
-        }
-    };
 
     private final PayloadRules rules;
-    private final StakeTransfer.Changes changes = new StakeTransfer.Changes();
+    private final StakeChanges changes = new StakeChanges();
     private final StateChanges accounts;
     private final Height height;
     private final int changesMax;
@@ -94,11 +53,26 @@ public final class StakesInBlock {
 
     /** The fault of a transaction after the added ones, apart from its cost; empty if it has none. */
     public Optional<Fault> fault(Transaction transaction) {
-        return rules.fault(accounts::account, transaction, height);
+        return rules.fault(accounts, transaction, height);
     }
 
     private boolean hasRoomFor(Transaction transaction) {
-        boolean changesStake = transaction.body().payload().fold(CHANGES_STAKE);
+        Payload payload = transaction.body().payload();
+        boolean changesStake = switch (PayloadKind.of(payload)) {
+            case STAKE, UNSTAKE, CHANGE_MEMBER, READY -> true;
+            case JOIN ->
+                ((Payload.Join) payload).credential().grant().content().role().includes(MemberRole.VALIDATOR);
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    RENEW_SECRET,
+                    RENAME,
+                    INHERIT -> false;
+        };
         return !changesStake || changes.validators() < changesMax;
     }
 }

@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.state;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
@@ -10,8 +11,6 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -23,58 +22,6 @@ import org.kindling.protocol.ledger.Transaction;
  * Signatures and vote rewards are handled elsewhere.
  */
 public final class StateTransition {
-    /** The payments that a payload makes to other accounts; {@link PayloadRules} does the rest. */
-    private static final Payload.Cases<List<Payment>> PAYMENTS = new Payload.Cases<>() {
-        @Override
-        public List<Payment> transfer(Payload.Transfer transfer) {
-            return transfer.payments();
-        }
-
-        @Override
-        public List<Payment> inscription(Payload.Inscription inscription) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> notarisation(Payload.Notarisation notarisation) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> stake(Payload.Stake stake) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> unstake(Payload.Unstake unstake) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> withdrawal(Payload.Withdrawal withdrawal) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> goOn(Payload.GoOn goOn) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> join(Payload.Join join) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> changeMember(Payload.ChangeMember change) {
-            return List.of();
-        }
-
-        @Override
-        public List<Payment> ofVersion2(PayloadV2 payload) {
-            return payload instanceof PayloadV2.Inherit inherit ? inherit.part().balances() : List.of();
-        }
-    };
 
     private final TransactionRules rules;
     private final PayloadRules payloads;
@@ -83,7 +30,7 @@ public final class StateTransition {
     /** Result of applying transactions. */
     public sealed interface Result {
         /** The accounts after the block; their root is not computed yet. */
-        record Moved(StateTrie state, StakeTransfer.Changes stakes) implements Result {}
+        record Moved(StateTrie state, StakeChanges stakes) implements Result {}
 
         /** The first invalid transaction and its fault; the accounts are unchanged. */
         record Refused(Hash transaction, Fault fault) implements Result {}
@@ -104,14 +51,14 @@ public final class StateTransition {
     Result apply(
             StateTrie parentState, Height height, Address producer, List<Transaction> transactions, Amount reward) {
         StateChanges changes = new StateChanges(parentState);
-        StakeTransfer.Changes stakes = new StakeTransfer.Changes();
+        StakeChanges stakes = new StakeChanges();
         Amount income = reward;
         for (Transaction transaction : transactions) {
             Optional<Fault> fault = spend(changes, height, transaction);
             if (fault.isPresent()) {
                 return new Result.Refused(transaction.id(), fault.get());
             }
-            List<Payment> payments = paymentsOf(transaction);
+            List<Payment> payments = PayloadRules.paymentsOf(transaction);
             for (int i = 0; i < payments.size(); i++) {
                 changes.credit(payments.get(i).to(), payments.get(i).amount());
             }
@@ -122,17 +69,12 @@ public final class StateTransition {
         return new Result.Moved(changes.applied(), stakes);
     }
 
-    /** What a transaction credits to other accounts. */
-    public static List<Payment> paymentsOf(Transaction transaction) {
-        return transaction.body().payload().fold(PAYMENTS);
-    }
-
     private Optional<Fault> spend(StateChanges changes, Height height, Transaction transaction) {
         Optional<Fault> fault = rules.fault(transaction);
         if (fault.isPresent()) {
             return fault;
         }
-        if (ActiveRules.isPast(transaction.body().expiry(), height, changes.accounts())) {
+        if (changes.isPast(transaction.body().validUntil(), height)) {
             return Optional.of(Fault.TRANSACTION_EXPIRED);
         }
         StateChanges.Entry account = changes.entry(transaction.sender());
@@ -140,7 +82,7 @@ public final class StateTransition {
         if (nonce != account.nonce()) {
             return Optional.of(nonce < account.nonce() ? Fault.NONCE_USED : Fault.NONCE_TOO_FAR);
         }
-        fault = payloads.fault(changes.accounts(), transaction, height);
+        fault = payloads.fault(changes, transaction, height);
         if (fault.isPresent()) {
             return fault;
         }
@@ -155,7 +97,7 @@ public final class StateTransition {
     /** Applies the transactions of a valid block as far as they decide who validates; checks and pays nothing. */
     Result.Moved applyToValidators(StateTrie parentState, Height height, List<Transaction> transactions) {
         StateChanges changes = new StateChanges(parentState);
-        StakeTransfer.Changes stakes = new StakeTransfer.Changes();
+        StakeChanges stakes = new StakeChanges();
         transactions.forEach(transaction -> payloads.applyToValidators(changes, stakes, transaction, height));
         return new Result.Moved(changes.applied(), stakes);
     }

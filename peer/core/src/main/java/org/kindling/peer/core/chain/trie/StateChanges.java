@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
@@ -12,10 +12,9 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 
 /** Accounts changed by one block, on top of the state before it. Each changed account is written into the trie once. */
-public final class StateChanges {
+public final class StateChanges implements StateEditor {
     private final StateTrie before;
     private final Map<Address, Entry> entries = new LinkedHashMap<>();
-    private final Function<Address, Account> accounts = this::account;
 
     /** An account that was read or changed; its key is computed once, and payments create no objects. */
     public static final class Entry {
@@ -59,13 +58,14 @@ public final class StateChanges {
         this.before = before;
     }
 
+    @Override
     public Account account(Address address) {
         return entry(address).account();
     }
 
-    /** {@link #account} as a function, created once for all transactions of the block. */
-    public Function<Address, Account> accounts() {
-        return accounts;
+    @Override
+    public long number(Address entry) {
+        return entry(entry).nonce;
     }
 
     public Entry entry(Address address) {
@@ -78,26 +78,21 @@ public final class StateChanges {
         return entry;
     }
 
+    @Override
     public void put(Address address, Account account) {
         entry(address).set(account.balance().units(), account.nonce());
     }
 
-    /** Stores a number at an address without a key, to which others may have paid. */
-    public void setNonce(Address address, long nonce) {
+    @Override
+    public void setNumber(Address address, long nonce) {
         Entry entry = entry(address);
         entry.set(entry.units, nonce);
     }
 
-    /** Adds existing units, so the balance stays below the supply. */
+    @Override
     public void credit(Address address, Amount amount) {
         Entry entry = entry(address);
         entry.set(entry.units + amount.units(), entry.nonce);
-    }
-
-    /** Removes units that the account has. */
-    public void debit(Address address, Amount amount) {
-        Account account = account(address);
-        put(address, new Account(account.balance().minus(amount), account.nonce()));
     }
 
     public StateTrie applied() {

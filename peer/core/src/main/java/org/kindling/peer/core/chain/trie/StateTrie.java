@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.storage.StateImage;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -24,7 +25,7 @@ import org.kindling.protocol.message.SnapshotStep;
  *
  * <p>An empty account has no leaf: storing one removes the leaf.
  */
-public final class StateTrie implements StateImage {
+public final class StateTrie implements StateImage, StateView {
     /** The trie without accounts; its root is {@link Hash#ZERO}. */
     public static final StateTrie EMPTY = new StateTrie(null);
 

@@ -110,7 +110,7 @@ class MemberTransactionsTest {
     }
 
     private Optional<MemberRole> role(PublicKey key) {
-        return Members.status(state::account, key).role();
+        return state.member(key).role();
     }
 
     @Test

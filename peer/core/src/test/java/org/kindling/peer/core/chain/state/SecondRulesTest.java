@@ -15,6 +15,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -118,7 +119,7 @@ class SecondRulesTest {
     }
 
     private Optional<Fault> decide(KeyPair admin, KeyPair member, Optional<MemberRole> role, boolean isNotice) {
-        Members.Status status = Members.status(state::account, member.publicKey());
+        MemberEntry status = state.member(member.publicKey());
         MemberChange.Content content =
                 new MemberChange.Content(spec.id(), member.publicKey(), role, status.sequence(), isNotice);
         return send(admin, new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(admin)))));
@@ -236,11 +237,11 @@ class SecondRulesTest {
     void aValidatorIsAwaitedUntilItsSignOfLifeAndStaysAnAdministrator() {
         assertThat(send(FIRST, new PayloadV2.Ready())).contains(Fault.NOT_AWAITED);
         assertThat(appoint(SECOND, FIRST, MemberRole.VALIDATOR_ADMIN)).isEmpty();
-        assertThat(Members.isAwaited(state::account, FIRST.publicKey())).isTrue();
+        assertThat(state.isAwaited(FIRST.publicKey())).isTrue();
 
         assertThat(send(FIRST, new PayloadV2.Ready())).isEmpty();
 
-        assertThat(Members.isAwaited(state::account, FIRST.publicKey())).isFalse();
+        assertThat(state.isAwaited(FIRST.publicKey())).isFalse();
         assertThat(appoint(FIRST, BEN, MemberRole.MEMBER)).isEmpty();
     }
 
@@ -250,7 +251,7 @@ class SecondRulesTest {
         assertThat(send(ANNA, new PayloadV2.RenewSecret(secret))).contains(Fault.APPROVALS_MISSING);
         assertThat(send(FIRST, new PayloadV2.RenewSecret(secret))).isEmpty();
 
-        assertThat(Members.renewedSecret(state::account)).contains(new RenewedSecret(1, secret));
+        assertThat(state.renewedSecret()).contains(new RenewedSecret(1, secret));
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.StakeStateFixture;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.KeyPair;
@@ -119,7 +120,7 @@ final class StakeTransferTest {
         Payload withdrawal = new Payload.Withdrawal(ALICE.publicKey(), Height.of(ExactNumber.MAX), Amount.of(1));
 
         assertThat(fault(ledger.order(CAROL, withdrawal))).contains(Fault.STAKE_LOCKED);
-        assertThat(new StakeTransfer(BlockFixture.SPEC)
+        assertThat(new PayloadRules(BlockFixture.SPEC)
                         .fault(address -> Account.EMPTY, BlockFixture.order(ALICE, 0, 10, withdrawal), Height.of(1)))
                 .contains(Fault.STAKING_UNKNOWN);
     }
@@ -143,8 +144,7 @@ final class StakeTransferTest {
     }
 
     private Optional<Fault> fault(Transaction transaction) {
-        return new StakeTransfer(StakeStateFixture.SPEC)
-                .fault(ledger.state().accounts()::account, transaction, ledger.next());
+        return new PayloadRules(StakeStateFixture.SPEC).fault(ledger.state().accounts(), transaction, ledger.next());
     }
 
     private static Optional<Fault> fault(LedgerTransition.Result result) {

@@ -16,6 +16,7 @@ import org.kindling.peer.lab.scenario.rules.Treasury;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
@@ -76,7 +77,7 @@ public final class ClubForAYear extends PrivateScenario {
         KeyPair admin = run.participants().operators().get(0);
         if (view.account(treasury.address()).balance().isZero()) {
             run.paymentLoad().submit(office, Payload.Transfer.to(treasury.address(), Amount.of(1_000_000)));
-        } else if (!view.rules().active().isSecondOrLater()) {
+        } else if (!Feature.REST.isIn(view.rules().active())) {
             if (run.simulation().elapsed().compareTo(UPGRADE_AFTER) > 0) {
                 RuleCommands.approve(office, admin, UPGRADED, Height.GENESIS);
             }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Presence;
-import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.ProofFromFounders;
@@ -41,13 +41,13 @@ final class ClubPromises {
 
     private final Club club;
     private final Simulation simulation;
-    private final MemberTransactions rules;
+    private final MemberRules rules;
     private final Contradictions contradictions = new Contradictions();
 
     ClubPromises(Club club) {
         this.club = club;
         this.simulation = club.simulation();
-        this.rules = new MemberTransactions(club.spec());
+        this.rules = new MemberRules(club.spec());
         simulation.addListener(contradictions);
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.chain.state.MemberTransactions;
+import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
@@ -23,6 +23,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
@@ -44,7 +45,7 @@ final class ClubSubmissions implements StepListener {
 
     private final Simulation simulation;
     private final NetworkSpec spec;
-    private final MemberTransactions rules;
+    private final PayloadRules rules;
     private final Map<Hash, Transaction> submitted = new LinkedHashMap<>();
     private final List<Acknowledged> open = new ArrayList<>();
     private final Set<Hash> finalIds = new HashSet<>();
@@ -58,7 +59,7 @@ final class ClubSubmissions implements StepListener {
     ClubSubmissions(Simulation simulation, NetworkSpec spec) {
         this.simulation = simulation;
         this.spec = spec;
-        this.rules = new MemberTransactions(spec);
+        this.rules = new PayloadRules(spec);
     }
 
     void submit(LabPeer machine, KeyPair sender, long nonce, Payload payload) {
@@ -127,7 +128,7 @@ final class ClubSubmissions implements StepListener {
         if (settled.verdict().isAccepted()) {
             open.add(new Acknowledged(transaction, machine, machine.disk().replacements()));
             acknowledged++;
-        } else if (transaction.body().payload() instanceof Payload.ChangeMember
+        } else if (Payloads.decision(transaction).isPresent()
                 && settled.verdict().refusal().filter(NO_ROOM::contains).isPresent()) {
             throw new InvariantViolation(
                     "a decision always fits", settled.verdict().toString(), machine, simulation, null);

@@ -13,13 +13,17 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
@@ -80,13 +84,13 @@ public final class LedgerAudit {
                     && !present.signers().equals(body.signers().orElse(Signers.of(body.sender())))) {
                 findings.add("other keys have signed" + where);
             }
-            if (body.expiresByTime() && now > body.expiry().value()) {
+            if (body.validUntil() instanceof Expiry.AtTime expiry && now > expiry.lastMillis()) {
                 findings.add("an expired transaction" + where);
             }
             if (rules.quotaBytes() > 0
                     && body.fee().isZero()
                     && !body.payload().isFree()
-                    && !(body.payload() instanceof Payload.GoOn)
+                    && Payloads.exclusion(transaction).isEmpty()
                     && freeBytes.merge(
                                     new Day(body.sender(), now / DAY_MILLIS), (long) transaction.sizeBytes(), Long::sum)
                             > rules.quotaBytes()) {
@@ -109,22 +113,42 @@ public final class LedgerAudit {
         TransactionBody body = transaction.body();
         balances.merge(
                 transaction.sender(), -body.fee().plus(body.payload().units()).units(), Long::sum);
-        if (body.payload() instanceof Payload.Transfer transfer) {
-            transfer.payments()
-                    .forEach(payment ->
-                            balances.merge(payment.to(), payment.amount().units(), Long::sum));
-        } else if (body.payload() instanceof PayloadV2.SetKeys change) {
-            keys.put(body.sender(), change.keys());
-            recoveries.remove(body.sender());
-        } else if (body.payload() instanceof PayloadV2.RecoverKeys recover) {
-            KeyRecovery.Content content = recover.recovery().content();
-            AccountKeys present = keysOf(content.account(), now);
-            if (present.recoveryMillis() == 0) {
-                findings.add("a recovery that the owner has not chosen");
+        Payload payload = body.payload();
+        List<Payment> credited = switch (PayloadKind.of(payload)) {
+            case TRANSFER -> ((Payload.Transfer) payload).payments();
+            case INHERIT -> ((PayloadV2.Inherit) payload).part().balances();
+            case WITHDRAWAL -> List.of(new Payment(transaction.sender(), ((Payload.Withdrawal) payload).amount()));
+            case SET_KEYS -> {
+                keys.put(body.sender(), ((PayloadV2.SetKeys) payload).keys());
+                recoveries.remove(body.sender());
+                yield List.of();
             }
-            keys.put(content.account(), present);
-            recoveries.put(content.account(), new KeyStatus.Pending(content.signers(), now + present.recoveryMillis()));
+            case RECOVER_KEYS -> {
+                recover(((PayloadV2.RecoverKeys) payload).recovery().content(), now);
+                yield List.of();
+            }
+            case INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    EXCLUSION,
+                    JOIN,
+                    CHANGE_MEMBER,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME -> List.of();
+        };
+        credited.forEach(
+                payment -> balances.merge(payment.to(), payment.amount().units(), Long::sum));
+    }
+
+    private void recover(KeyRecovery.Content content, long now) {
+        AccountKeys present = keysOf(content.account(), now);
+        if (present.recoveryMillis() == 0) {
+            findings.add("a recovery that the owner has not chosen");
         }
+        keys.put(content.account(), present);
+        recoveries.put(content.account(), new KeyStatus.Pending(content.signers(), now + present.recoveryMillis()));
     }
 
     private void compareBalances(PeerView view) {

@@ -14,6 +14,7 @@ import org.kindling.api.chain.FinalitySummary.State;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
@@ -66,7 +67,8 @@ public final class FinalityAnswers {
     }
 
     static boolean mayAdministratorsRecover(PeerView view) {
-        return view.spec().membership().isOn() && view.rules().active().isSecondOrLater();
+        return view.spec().membership().isOn()
+                && Feature.EXCLUSION_BY_ADMINISTRATORS.isIn(view.rules().active());
     }
 
     private static FinalityAnswer.Recovery recovery(PeerView view) {

@@ -27,7 +27,6 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.ledger.TransactionBody;
 
 /** Transactions and accounts, with the addresses of one network. */
 public final class LedgerAnswers {
@@ -53,9 +52,7 @@ public final class LedgerAnswers {
                 transaction.sizeBytes(),
                 transaction.body().payload().fold(new PayloadAnswers(this, transaction)),
                 PaymentReference.within(transaction).or(() -> reference).or(() -> stored.map(PaymentReference::text)),
-                Optional.of(transaction.body())
-                        .filter(TransactionBody::expiresByTime)
-                        .map(body -> Instant.ofEpochMilli(body.expiry().value())),
+                transaction.body().validUntil().time(),
                 transaction.body().signers().map(any -> MemberAnswers.approvers(transaction.approvals())));
     }
 

@@ -20,6 +20,7 @@ import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
@@ -134,8 +135,8 @@ public final class MemberAnswers {
             return waiting;
         }
         for (Transaction transaction : view.mempool(view.mempoolSize())) {
-            if (transaction.body().payload() instanceof Payload.ChangeMember decision) {
-                MemberChange change = decision.change();
+            MemberChange change = Payloads.decision(transaction).orElse(null);
+            if (change != null) {
                 waiting.add(new MembersAnswer.Waiting(
                         change(change),
                         change.content().sequence(),

@@ -3,7 +3,7 @@ package org.kindling.peer.shell.api.answer;
 import java.util.List;
 import org.kindling.api.ledger.KeysSummary;
 import org.kindling.api.ledger.PayloadSummary;
-import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
@@ -14,7 +14,7 @@ import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberName;
 
 /** Summarises the payload of a transaction. */
-record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements Payload.Cases<PayloadSummary> {
+record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements PayloadCases<PayloadSummary> {
     @Override
     public PayloadSummary transfer(Payload.Transfer payload) {
         return new PayloadSummary.Transfer(payload.payments().stream()
@@ -68,32 +68,42 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
     }
 
     @Override
-    public PayloadSummary ofVersion2(PayloadV2 payload) {
-        if (payload instanceof PayloadV2.SetKeys change) {
-            return new PayloadSummary.SetKeys(KeysSummary.of(change.keys()));
-        }
-        if (payload instanceof PayloadV2.Rename rename) {
-            return new PayloadSummary.Rename(rename.member(), MemberName.shown(rename.name()));
-        }
-        if (payload instanceof PayloadV2.RecoverKeys recover) {
-            KeyRecovery.Content content = recover.recovery().content();
-            return new PayloadSummary.RecoverKeys(new PayloadSummary.RecoveredAccount(
-                    ledger.address(Address.of(content.account())),
-                    content.signers().needed(),
-                    content.signers().keys(),
-                    MemberAnswers.approvers(recover.recovery().approvals())));
-        }
-        if (payload instanceof PayloadV2.Inherit inherit) {
-            Inheritance.Part part = inherit.part();
-            return new PayloadSummary.Inherit(new PayloadSummary.InheritedPart(
-                    part.balances().size(),
-                    part.units().units(),
-                    part.members().size(),
-                    part.keys().size()));
-        }
-        PublicKey sender = transaction.body().sender();
-        return payload instanceof PayloadV2.Ready
-                ? new PayloadSummary.Ready(sender)
-                : new PayloadSummary.RenewSecret(sender);
+    public PayloadSummary setKeys(PayloadV2.SetKeys payload) {
+        return new PayloadSummary.SetKeys(KeysSummary.of(payload.keys()));
+    }
+
+    @Override
+    public PayloadSummary recoverKeys(PayloadV2.RecoverKeys payload) {
+        KeyRecovery.Content content = payload.recovery().content();
+        return new PayloadSummary.RecoverKeys(new PayloadSummary.RecoveredAccount(
+                ledger.address(Address.of(content.account())),
+                content.signers().needed(),
+                content.signers().keys(),
+                MemberAnswers.approvers(payload.recovery().approvals())));
+    }
+
+    @Override
+    public PayloadSummary ready(PayloadV2.Ready payload) {
+        return new PayloadSummary.Ready(transaction.body().sender());
+    }
+
+    @Override
+    public PayloadSummary renewSecret(PayloadV2.RenewSecret payload) {
+        return new PayloadSummary.RenewSecret(transaction.body().sender());
+    }
+
+    @Override
+    public PayloadSummary rename(PayloadV2.Rename payload) {
+        return new PayloadSummary.Rename(payload.member(), MemberName.shown(payload.name()));
+    }
+
+    @Override
+    public PayloadSummary inherit(PayloadV2.Inherit payload) {
+        Inheritance.Part part = payload.part();
+        return new PayloadSummary.Inherit(new PayloadSummary.InheritedPart(
+                part.balances().size(),
+                part.units().units(),
+                part.members().size(),
+                part.keys().size()));
     }
 }

@@ -11,6 +11,7 @@ import org.kindling.api.problem.ProblemDetails;
 import org.kindling.http.Problem;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.ledger.Expiry;
 
 /**
  * The errors that the API itself decides on: for each its code and the names of its values, for programs, and its text,
@@ -47,7 +48,7 @@ public enum ApiError {
     CONFLICTING_TRANSACTION(
             detail -> new Problem(422, Fault.CONFLICTING_TRANSACTION.slug(), "Refused", detail),
             Fault.CONFLICTING_TRANSACTION.text()
-                    + ": %s, with a fee of %s and expiry at height %s; a replacement pays a"
+                    + ": %s, with a fee of %s and expiry at %s; a replacement pays a"
                     + " tenth more, or expires earlier if neither pays a fee",
             "rival",
             "rivalFee",
@@ -104,7 +105,7 @@ public enum ApiError {
     public Problem problem(Object... values) {
         Map<String, Object> named = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
-            named.put(names.get(i), values[i]);
+            named.put(names.get(i), values[i] instanceof Expiry expiry ? expiry.encoded() : values[i]);
         }
         String code = Slug.of(this);
         return kind.apply(String.format(Locale.ROOT, text, values)).because(code, named);

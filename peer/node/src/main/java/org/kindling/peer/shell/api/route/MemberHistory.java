@@ -12,8 +12,8 @@ import org.kindling.api.member.MemberAnswer.Provenance;
 import org.kindling.api.member.MembersAnswer;
 import org.kindling.api.member.People;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.state.GivenNames;
-import org.kindling.peer.core.chain.state.Members;
 import org.kindling.peer.shell.api.answer.MemberAnswers;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryFilter;
@@ -21,6 +21,8 @@ import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.HistoryPage;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
@@ -55,7 +57,7 @@ final class MemberHistory {
         List<HistoryLine> lines = new ArrayList<>();
         ChainPosition before = ChainPosition.END;
         while (true) {
-            HistoryPage page = index.page(Members.REGISTRY, HistoryFilter.ALL, PAGE_LINES, before, false);
+            HistoryPage page = index.page(EntryKind.REGISTRY.at(), HistoryFilter.ALL, PAGE_LINES, before, false);
             lines.addAll(page.lines());
             if (page.next().isEmpty()) {
                 Collections.reverse(lines);
@@ -68,43 +70,71 @@ final class MemberHistory {
     private void add(HistoryLine line) {
         Transaction transaction = line.transaction().orElseThrow();
         names.add(transaction);
-        if (transaction.body().payload() instanceof Payload.Join join) {
-            Grant grant = join.credential().grant();
-            invitations.put(grant.content().invitation(), grant);
-            PublicKey member = transaction.body().sender();
-            Provenance earlier = origins.get(member);
-            origins.put(
-                    member,
+        Payload payload = transaction.body().payload();
+        Runnable note = switch (PayloadKind.of(payload)) {
+            case JOIN ->
+                () -> joined(
+                        transaction.body().sender(),
+                        ((Payload.Join) payload).credential().grant(),
+                        line);
+            case INHERIT -> () -> inherited(((PayloadV2.Inherit) payload).part(), line);
+            case CHANGE_MEMBER ->
+                () -> changed(((Payload.ChangeMember) payload).change().content(), line);
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME -> () -> {};
+        };
+        note.run();
+    }
+
+    private void joined(PublicKey member, Grant grant, HistoryLine line) {
+
+        invitations.put(grant.content().invitation(), grant);
+
+        Provenance earlier = origins.get(member);
+        origins.put(
+                member,
+                new Provenance(
+                        earlier == null ? Optional.of(Origin.INVITATION) : earlier.origin(),
+                        Optional.empty(),
+                        Optional.of(grant.content().invitation()),
+                        Optional.of(line.time()),
+                        Optional.empty()));
+    }
+
+    private void inherited(Inheritance.Part part, HistoryLine line) {
+        for (Inheritance.Member member : part.members()) {
+            origins.putIfAbsent(
+                    member.key(),
                     new Provenance(
-                            earlier == null ? Optional.of(Origin.INVITATION) : earlier.origin(),
+                            Optional.of(Origin.FORK),
                             Optional.empty(),
-                            Optional.of(grant.content().invitation()),
+                            Optional.empty(),
                             Optional.of(line.time()),
                             Optional.empty()));
-        } else if (transaction.body().payload() instanceof PayloadV2.Inherit inherit) {
-            for (Inheritance.Member member : inherit.part().members()) {
-                origins.putIfAbsent(
-                        member.key(),
-                        new Provenance(
-                                Optional.of(Origin.FORK),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.of(line.time()),
-                                Optional.empty()));
-            }
-        } else if (transaction.body().payload() instanceof Payload.ChangeMember change) {
-            MemberChange.Content content = change.change().content();
-            Provenance known = origins.computeIfAbsent(content.member(), withdrawn -> Provenance.NONE);
-            if (known.equals(Provenance.NONE) && content.role().isPresent()) {
-                origins.put(
-                        content.member(),
-                        new Provenance(
-                                Optional.of(Origin.PROMOTION),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.of(line.time()),
-                                Optional.empty()));
-            }
+        }
+    }
+
+    private void changed(MemberChange.Content content, HistoryLine line) {
+        Provenance known = origins.computeIfAbsent(content.member(), withdrawn -> Provenance.NONE);
+        if (known.equals(Provenance.NONE) && content.role().isPresent()) {
+            origins.put(
+                    content.member(),
+                    new Provenance(
+                            Optional.of(Origin.PROMOTION),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(line.time()),
+                            Optional.empty()));
         }
     }
 
@@ -130,8 +160,8 @@ final class MemberHistory {
     /** Below a snapshot, the transaction that has changed a name may not be here yet. */
     private Provenance named(PeerView view, PublicKey member, Provenance origin) {
         return names.of(member)
-                .filter(name ->
-                        !view.history().hasGap() || Members.isLatestName(view::account, member, name.transaction()))
+                .filter(name -> !view.history().hasGap()
+                        || StateView.of(view::account).isLatestName(member, name.transaction()))
                 .map(name -> origin.named(names.shown(member), name.transaction()))
                 .orElse(origin);
     }

@@ -8,10 +8,10 @@ import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.TransactionLookup.Status;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -28,7 +28,7 @@ final class ReferenceSearch {
      * {@link ApiError#INDEXING} if a block from that of the payment on cannot be searched.
      */
     Future<Optional<String>> of(Status status) {
-        Optional<Transaction> payment = status.known().filter(ReferenceSearch::isPayment);
+        Optional<Transaction> payment = status.known().filter(Payloads::isTransfer);
         if (payment.isEmpty() || PaymentReference.within(payment.get()).isPresent()) {
             return Future.succeededFuture(payment.flatMap(PaymentReference::within));
         }
@@ -73,11 +73,9 @@ final class ReferenceSearch {
 
     /** The reference in the mempool. */
     static Optional<String> waiting(PeerView view, Transaction transaction) {
-        return isPayment(transaction) ? in(view.waitingOf(transaction.sender()), transaction) : Optional.empty();
-    }
-
-    private static boolean isPayment(Transaction transaction) {
-        return transaction.body().payload() instanceof Payload.Transfer;
+        return Payloads.isTransfer(transaction)
+                ? in(view.waitingOf(transaction.sender()), transaction)
+                : Optional.empty();
     }
 
     private static Optional<String> in(List<Transaction> transactions, Transaction payment) {

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.chain.state.Bond;
-import org.kindling.peer.core.chain.state.StakeTransfer;
+import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.StakingRules;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.ExitAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -32,12 +33,12 @@ public final class Stakes {
 
     private final PeerAccess peer;
     private final NetworkSpec spec;
-    private final StakeTransfer rules;
+    private final StakingRules rules;
 
     public Stakes(PeerAccess peer) {
         this.peer = peer;
         this.spec = peer.spec();
-        this.rules = new StakeTransfer(spec);
+        this.rules = new StakingRules(spec);
     }
 
     private record Leaving(Height unstaked, Amount units, Amount due) {}
@@ -80,19 +81,20 @@ public final class Stakes {
                 .map(line -> line.position().height());
         List<Height> unstaked =
                 Stream.concat(newerThanIndex, indexed).distinct().toList();
+        StateView state = view::account;
         List<Leaving> leaving = new ArrayList<>();
         for (Height height : unstaked) {
-            Amount units = Bond.units(view.account(Bond.leaving(owner, validator, height)));
+            Amount units = state.bonded(Bond.leaving(owner, validator, height));
             if (!units.isZero()) {
-                leaving.add(new Leaving(height, units, StakeTransfer.due(view::account, validator, units)));
+                leaving.add(new Leaving(height, units, StakingRules.due(state, validator, units)));
             }
         }
         PeerView.Exit exit = view.exit(validator);
         return new Holding(
                 view.head().height(),
-                Bond.units(view.account(Bond.of(owner, validator))),
+                state.bonded(Bond.of(owner, validator)),
                 leaving,
-                StakeTransfer.isGuilty(view::account, validator),
+                state.isGuilty(validator),
                 exit,
                 ExitAnswers.of(view, exit));
     }

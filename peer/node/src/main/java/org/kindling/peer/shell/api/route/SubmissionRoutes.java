@@ -177,7 +177,7 @@ public final class SubmissionRoutes {
                 .map(rival -> ApiError.CONFLICTING_TRANSACTION.problem(
                         rival.id().hex(),
                         rival.body().fee().units(),
-                        rival.body().expiry().value()))
+                        rival.body().validUntil()))
                 .orElseGet(() -> Problem.refused(Fault.CONFLICTING_TRANSACTION));
     }
 

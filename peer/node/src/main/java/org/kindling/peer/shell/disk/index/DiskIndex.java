@@ -32,12 +32,12 @@ import org.kindling.peer.shell.disk.IndexProgress;
 import org.kindling.peer.shell.disk.Location;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
@@ -252,9 +252,7 @@ public final class DiskIndex extends Index {
     }
 
     private static Optional<Hash> document(Transaction transaction) {
-        return transaction.body().payload() instanceof Payload.Notarisation notarisation
-                ? Optional.of(notarisation.document())
-                : Optional.empty();
+        return Payloads.document(transaction.body().payload());
     }
 
     private void removeAbove(IndexTables opened, long height) {
@@ -416,7 +414,7 @@ public final class DiskIndex extends Index {
 
     private HistoryLine withReference(HistoryLine line) {
         return line.transaction()
-                .filter(transaction -> transaction.body().payload() instanceof Payload.Transfer)
+                .filter(Payloads::isTransfer)
                 .flatMap(
                         payment -> PaymentReference.within(payment).or(() -> reference(payment.id(), payment.sender())))
                 .map(line::withReference)

@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.kindling.peer.core.chain.state.Bond;
-import org.kindling.peer.core.chain.state.Members;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PayloadCases;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -89,11 +91,10 @@ public final class HistoryLines {
 
     private static void forEachAddress(
             Transaction transaction, ChainPosition position, BiConsumer<Address, ChainPosition> visitor) {
-        if (transaction.body().payload() instanceof Payload.Transfer transfer
-                && transfer.payments().size() == 1
-                && !transfer.payments().get(0).to().equals(transaction.sender())) {
+        List<Payment> payments = Payloads.payments(transaction);
+        if (payments.size() == 1 && !payments.get(0).to().equals(transaction.sender())) {
             visitor.accept(transaction.sender(), position);
-            visitor.accept(transfer.payments().get(0).to(), position);
+            visitor.accept(payments.get(0).to(), position);
             return;
         }
         for (Address address : flows(transaction).keySet()) {
@@ -113,7 +114,7 @@ public final class HistoryLines {
     }
 
     /** Adds what a payload moves to the flows of a transaction. */
-    private record PayloadFlows(Address sender, Map<Address, Flow> flows) implements Payload.Cases<Map<Address, Flow>> {
+    private record PayloadFlows(Address sender, Map<Address, Flow> flows) implements PayloadCases<Map<Address, Flow>> {
         @Override
         public Map<Address, Flow> transfer(Payload.Transfer transfer) {
             credit(transfer.payments());
@@ -164,19 +165,35 @@ public final class HistoryLines {
         }
 
         @Override
-        public Map<Address, Flow> ofVersion2(PayloadV2 payload) {
-            if (payload instanceof PayloadV2.RecoverKeys recover) {
-                flows.putIfAbsent(
-                        Address.of(recover.recovery().content().account()), new Flow(Amount.ZERO, Amount.ZERO));
-            }
-            if (payload instanceof PayloadV2.Rename) {
-                return registered();
-            }
-            if (!(payload instanceof PayloadV2.Inherit inherit)) {
-                return flows;
-            }
-            credit(inherit.part().balances());
-            return inherit.part().members().isEmpty() ? flows : registered();
+        public Map<Address, Flow> setKeys(PayloadV2.SetKeys payload) {
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> recoverKeys(PayloadV2.RecoverKeys payload) {
+            flows.putIfAbsent(Address.of(payload.recovery().content().account()), new Flow(Amount.ZERO, Amount.ZERO));
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> ready(PayloadV2.Ready payload) {
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> renewSecret(PayloadV2.RenewSecret payload) {
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> rename(PayloadV2.Rename payload) {
+            return registered();
+        }
+
+        @Override
+        public Map<Address, Flow> inherit(PayloadV2.Inherit payload) {
+            credit(payload.part().balances());
+            return payload.part().members().isEmpty() ? flows : registered();
         }
 
         private void credit(List<Payment> payments) {
@@ -186,7 +203,7 @@ public final class HistoryLines {
         }
 
         private Map<Address, Flow> registered() {
-            flows.put(Members.REGISTRY, new Flow(Amount.ZERO, Amount.ZERO));
+            flows.put(EntryKind.REGISTRY.at(), new Flow(Amount.ZERO, Amount.ZERO));
             return flows;
         }
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
-import org.kindling.peer.core.chain.state.Bond;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.TestBlocks;

@@ -4,7 +4,6 @@ import static org.kindling.protocol.CanonicalForm.bytes;
 import static org.kindling.protocol.CanonicalForm.schema;
 
 import java.util.List;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -15,38 +14,10 @@ import org.kindling.protocol.schema.InheritedPartMessage;
 import org.kindling.protocol.schema.NamedMemberMessage;
 import org.kindling.protocol.schema.OriginMessage;
 import org.kindling.protocol.schema.PaymentMessage;
-import org.kindling.protocol.schema.ReadyMessage;
-import org.kindling.protocol.schema.TransactionBodyMessage;
 
-/** Converts the payloads of version 2, and the inheritance of a fork, to and from their messages. */
-final class PayloadV2Codec {
-    private PayloadV2Codec() {}
-
-    static TransactionBodyMessage.Builder write(PayloadV2 payload, TransactionBodyMessage.Builder out) {
-        if (payload instanceof PayloadV2.SetKeys change) {
-            return out.setSetKeys(KeysCodec.toSchema(change.keys()));
-        }
-        if (payload instanceof PayloadV2.RecoverKeys recover) {
-            return out.setRecoverKeys(KeysCodec.toSchema(recover.recovery()));
-        }
-        if (payload instanceof PayloadV2.RenewSecret renew) {
-            return out.setNewSecret(schema(renew.secret().bytes()));
-        }
-        if (payload instanceof PayloadV2.Rename rename) {
-            return out.setRename(NamedMemberMessage.newBuilder()
-                    .setKey(schema(rename.member().bytes()))
-                    .setName(rename.name()));
-        }
-        if (payload instanceof PayloadV2.Inherit inherit) {
-            return out.setInherit(InheritMessage.newBuilder()
-                    .setPart(toSchema(inherit.part()))
-                    .addAllSiblings(inherit.siblings().stream()
-                            .map(hash -> schema(hash.bytes()))
-                            .toList()));
-        }
-        Check.invariant(payload instanceof PayloadV2.Ready, "%s has no encoding", payload);
-        return out.setReady(ReadyMessage.getDefaultInstance());
-    }
+/** Converts what a fork inherits to and from its messages. */
+final class InheritanceCodec {
+    private InheritanceCodec() {}
 
     static InheritedPartMessage toSchema(Inheritance.Part part) {
         InheritedPartMessage.Builder out = InheritedPartMessage.newBuilder();

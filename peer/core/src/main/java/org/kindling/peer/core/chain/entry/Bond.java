@@ -1,6 +1,8 @@
-package org.kindling.peer.core.chain.state;
+package org.kindling.peer.core.chain.entry;
 
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -21,7 +23,7 @@ public final class Bond {
 
     /** The address that holds the stake of this owner on this validator. */
     public static Address of(Address owner, PublicKey validator) {
-        return EntryKind.STAKED.at(owner.bytes().toArray(), validator, 0);
+        return EntryKind.STAKED.at(owner.bytes(), validator, 0);
     }
 
     /** The address that holds the stake of a founding validator on itself. */
@@ -31,21 +33,21 @@ public final class Bond {
 
     /** The address that holds what this owner unstaked from this validator at this height, until it is withdrawn. */
     public static Address leaving(Address owner, PublicKey validator, Height unstaked) {
-        return EntryKind.LEAVING.at(owner.bytes().toArray(), validator, unstaked.value());
+        return EntryKind.LEAVING.at(owner.bytes(), validator, unstaked.value());
     }
 
     /** The address that marks a slashed validator: its nonce is 1 after proof of guilt. */
     public static Address guilt(PublicKey validator) {
-        return EntryKind.GUILT.at(new byte[0], validator, 0);
+        return EntryKind.GUILT.at(Bytes.EMPTY, validator, 0);
     }
 
     /** The staked units of this account. */
-    public static Amount units(Account bond) {
+    static Amount units(Account bond) {
         return Amount.of(bond.nonce());
     }
 
     /** This account with more staked units. */
-    public static Account with(Account bond, Amount more) {
+    static Account with(Account bond, Amount more) {
         return new Account(bond.balance().plus(more), units(bond).plus(more).units());
     }
 

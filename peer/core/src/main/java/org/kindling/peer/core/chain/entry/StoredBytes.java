@@ -1,11 +1,9 @@
-package org.kindling.peer.core.chain.trie;
+package org.kindling.peer.core.chain.entry;
 
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 
 /** A short value in the nonces of consecutive entries of the state: its length, then six bytes in each. */
@@ -15,10 +13,10 @@ public final class StoredBytes {
     private StoredBytes() {}
 
     /** @param at the address of each entry, counted from 0 */
-    public static Bytes read(Function<Address, Account> accounts, IntFunction<Address> at) {
-        byte[] value = new byte[Math.toIntExact(accounts.apply(at.apply(0)).nonce())];
+    static Bytes read(StateView state, IntFunction<Address> at) {
+        byte[] value = new byte[Math.toIntExact(state.number(at.apply(0)))];
         for (int from = 0; from < value.length; from += WORD_BYTES) {
-            long word = accounts.apply(at.apply(1 + from / WORD_BYTES)).nonce();
+            long word = state.number(at.apply(1 + from / WORD_BYTES));
             for (int i = Math.min(value.length, from + WORD_BYTES) - 1; i >= from; i--, word >>>= Byte.SIZE) {
                 value[i] = (byte) word;
             }
@@ -27,21 +25,21 @@ public final class StoredBytes {
     }
 
     /** The addresses of all entries of a value. */
-    public static Stream<Address> addresses(Function<Address, Account> accounts, IntFunction<Address> at) {
-        int bytes = Math.toIntExact(accounts.apply(at.apply(0)).nonce());
+    public static Stream<Address> addresses(StateView state, IntFunction<Address> at) {
+        int bytes = Math.toIntExact(state.number(at.apply(0)));
         return IntStream.rangeClosed(0, (bytes + WORD_BYTES - 1) / WORD_BYTES).mapToObj(at);
     }
 
     /** Replaces the value; an empty one leaves no entry. */
-    public static void write(StateChanges accounts, IntFunction<Address> at, Bytes value) {
-        long longest = Math.max(value.size(), accounts.account(at.apply(0)).nonce());
-        accounts.setNonce(at.apply(0), value.size());
+    static void write(StateEditor state, IntFunction<Address> at, Bytes value) {
+        long longest = Math.max(value.size(), state.number(at.apply(0)));
+        state.setNumber(at.apply(0), value.size());
         for (int from = 0; from < longest; from += WORD_BYTES) {
             long word = 0;
             for (int i = from; i < Math.min(value.size(), from + WORD_BYTES); i++) {
                 word = word << Byte.SIZE | value.at(i) & 0xff;
             }
-            accounts.setNonce(at.apply(1 + from / WORD_BYTES), word);
+            state.setNumber(at.apply(1 + from / WORD_BYTES), word);
         }
     }
 }

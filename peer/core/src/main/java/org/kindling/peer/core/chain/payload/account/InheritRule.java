@@ -1,0 +1,45 @@
+package org.kindling.peer.core.chain.payload.account;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.core.chain.entry.StateEditor;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.PayloadRule;
+import org.kindling.peer.core.chain.payload.RuleContext;
+import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.ledger.Inheritance;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.membership.MemberRole;
+
+/** Brings one part of what a fork inherits. A key that the fork knows already keeps its role. */
+public record InheritRule(PayloadV2.Inherit payload) implements PayloadRule {
+    @Override
+    public Feature feature() {
+        return Feature.FORKS;
+    }
+
+    @Override
+    public Optional<Fault> fault(StateView state, RuleContext context) {
+        // InheritanceGate proves the part, before any other check.
+        return Optional.empty();
+    }
+
+    @Override
+    public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        for (Inheritance.Member member : payload.part().members()) {
+            if (!state.member(member.key()).isKnown()) {
+                state.setMember(member.key(), new MemberEntry(Optional.of(MemberRole.MEMBER), 0));
+            }
+        }
+        payload.part().keys().forEach(keys -> state.setKeys(keys.account(), keys.keys()));
+    }
+
+    @Override
+    public List<Payment> payments() {
+        return payload.part().balances();
+    }
+}

@@ -1,0 +1,48 @@
+package org.kindling.peer.core.chain.payload.account;
+
+import java.util.Optional;
+import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.core.chain.entry.StateEditor;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.PayloadRule;
+import org.kindling.peer.core.chain.payload.RuleContext;
+import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.membership.KeyRecovery;
+
+/** Administrators give an account new signers, after the delay that its owner has chosen. */
+public record RecoverKeysRule(PayloadV2.RecoverKeys payload) implements PayloadRule {
+    @Override
+    public Feature feature() {
+        return Feature.KEY_CHANGES;
+    }
+
+    @Override
+    public Optional<Fault> fault(StateView state, RuleContext context) {
+        KeyRecovery.Content content = payload.recovery().content();
+        KeyStatus status = state.keys(Address.of(content.account())).orElse(null);
+        if (!content.network().equals(context.spec().id())
+                || status == null
+                || status.keys().recoveryMillis() == 0) {
+            return Optional.of(Fault.RECOVERY_NOT_CHOSEN);
+        }
+        return status.sequence() == content.sequence()
+                ? context.members().approvalFault(state, payload.recovery().approvals(), /* isCritical= */ true)
+                : Optional.of(Fault.KEYS_CHANGED_SINCE);
+    }
+
+    @Override
+    public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        KeyRecovery.Content content = payload.recovery().content();
+        Address account = Address.of(content.account());
+        AccountKeys present = state.keys(account).orElseThrow().keys();
+        // Makes the signers of an earlier recovery that is due the stored ones, and counts this change.
+        state.setKeys(content.account(), present);
+        state.startRecovery(
+                account, new KeyStatus.Pending(content.signers(), state.clockMillis() + present.recoveryMillis()));
+    }
+}

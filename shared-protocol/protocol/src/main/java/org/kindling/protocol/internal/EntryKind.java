@@ -1,0 +1,165 @@
+package org.kindling.protocol.internal;
+
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Domain;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+
+/**
+ * The catalogue of what the state holds besides accounts. An entry is a number in the nonce of an address without a key.
+ *
+ * <p>Rationale: the state root then covers it, snapshots contain it, and an account proof proves it. It is not in the
+ * balance, because any account can pay to any address.
+ *
+ * <p>Such addresses are made only here, so a switch over these kinds covers the whole state. {@code vectors/state.txt}
+ * has an address of each kind. Times are Unix milliseconds, and an absent entry is 0.
+ */
+public enum EntryKind {
+    /** The version of the rules; absent under version 1. */
+    VERSION(Domain.RULES, 16, Scope.NETWORK),
+    /** The longest rest, in milliseconds. */
+    IDLE(Domain.RULES, 17, Scope.NETWORK),
+    /** How often the rules have changed. */
+    RULE_CHANGES(Domain.RULES, 18, Scope.NETWORK),
+    /** The slot of the latest block that must be final before the network rests. */
+    BUSY(Domain.RULES, 19, Scope.NETWORK),
+    /** The slot of the latest block that ended a rest. */
+    WOKEN(Domain.RULES, 20, Scope.NETWORK),
+    /** The height of the last block in which an unstaked amount is locked. */
+    LOCKED(Domain.RULES, 21, Scope.NETWORK),
+    /** The time against which things expire and fall due. */
+    CLOCK(Domain.RULES, 22, Scope.NETWORK),
+    /** The bytes that a member may write in a day without a fee. */
+    QUOTA(Domain.RULES, 23, Scope.NETWORK),
+
+    /** Always 0. Its history has a line for each change of membership, so that all are found without the chain. */
+    REGISTRY(Domain.MEMBERSHIP, 16, Scope.NETWORK),
+    /** The number of administrators. */
+    ADMINS(Domain.MEMBERSHIP, 17, Scope.NETWORK),
+    /** The role of a key and the number of its changes: {@link MemberEntry#stored}. */
+    MEMBER(Domain.MEMBERSHIP, 18, Scope.KEY),
+    /** How many members an invitation has admitted, or {@link #WITHDRAWN}. */
+    INVITATION(Domain.MEMBERSHIP, 19, Scope.KEY),
+    /** 1 for an administrator that is a validator, too. */
+    ALSO_VALIDATOR(Domain.MEMBERSHIP, 20, Scope.KEY),
+    /** 1 for an appointed validator before its first sign of life. */
+    AWAITED(Domain.MEMBERSHIP, 21, Scope.KEY),
+    /** What a member has used of its quota: the day in the upper half, the bytes of that day in the lower one. */
+    USAGE(Domain.MEMBERSHIP, 22, Scope.KEY),
+    /** The same for all keys without a role together. */
+    SHARED_USAGE(Domain.MEMBERSHIP, 22, Scope.NETWORK),
+    /** When a key last became an administrator; 0 for a founder. */
+    ADMIN_SINCE(Domain.MEMBERSHIP, 23, Scope.KEY),
+    /** From when on other administrators can remove one that has had notice. */
+    NOTICE(Domain.MEMBERSHIP, 24, Scope.KEY),
+    /** How often the secret was renewed. */
+    RENEWALS(Domain.MEMBERSHIP, 25, Scope.NETWORK),
+    /** The latest secret, in words. */
+    SECRET(Domain.MEMBERSHIP, 26, Scope.NETWORK_WORDS),
+    /** The {@link #mark} of the transaction that last renamed a member. */
+    RENAMED(Domain.MEMBERSHIP, 27, Scope.KEY),
+
+    /** How often the keys of an account have changed. */
+    KEY_CHANGES(Domain.ACCOUNT_KEYS, 16, Scope.ACCOUNT),
+    /** How long a recovery of an account takes, in milliseconds; 0 if its owner allows none. */
+    RECOVERY_DELAY(Domain.ACCOUNT_KEYS, 17, Scope.ACCOUNT),
+    /** The signers of an account, in words: the number that is needed as one byte, then their keys. */
+    SIGNERS(Domain.ACCOUNT_KEYS, 18, Scope.ACCOUNT),
+    /** When the recovery of an account takes effect. */
+    RECOVERY_DUE(Domain.ACCOUNT_KEYS, 19, Scope.ACCOUNT),
+    /** The signers after that recovery, in words. */
+    NEXT_SIGNERS(Domain.ACCOUNT_KEYS, 20, Scope.ACCOUNT),
+    /** The key that gave an account its address, in words. */
+    FIRST_KEY(Domain.ACCOUNT_KEYS, 21, Scope.ACCOUNT),
+    /** 1 once any account has changed its keys. Rationale: until then a payment needs no look-up of its own. */
+    ANY_KEY_CHANGE(Domain.ACCOUNT_KEYS, 22, Scope.NETWORK_WORDS),
+
+    /** The units that an owner has staked on a validator. */
+    STAKED(Domain.BOND, 1, Scope.BOND),
+    /** The units that an owner has unstaked at one height, until it withdraws them. */
+    LEAVING(Domain.BOND, 2, Scope.BOND),
+    /** 1 for a validator after proof of its guilt; it has no owner. */
+    GUILT(Domain.BOND, 3, Scope.BOND);
+
+    /** The value of an {@link #INVITATION} that administrators have withdrawn. */
+    public static final long WITHDRAWN = Long.MAX_VALUE >>> 11;
+
+    private static final Map<EntryKind, Address> OF_NETWORK = new EnumMap<>(EntryKind.class);
+
+    static {
+        for (EntryKind kind : values()) {
+            if (kind.scope == Scope.NETWORK) {
+                OF_NETWORK.put(kind, kind.address(Scope.NETWORK, new byte[] {kind.code}));
+            }
+        }
+    }
+
+    /** What an entry belongs to, which decides the method that gives its address. */
+    public enum Scope {
+        NETWORK,
+        /** A value of the network in numbered words; a plain number is word 0. */
+        NETWORK_WORDS,
+        /** A member or an invitation. */
+        KEY,
+        /** A value of an account in numbered words; a plain number is word 0. */
+        ACCOUNT,
+        BOND
+    }
+
+    private final Domain domain;
+    private final byte code;
+    private final Scope scope;
+
+    EntryKind(Domain domain, int code, Scope scope) {
+        this.domain = domain;
+        this.code = (byte) code;
+        this.scope = scope;
+    }
+
+    /** The first six bytes of the id of a transaction, by which a wallet knows that no later one changed a name. */
+    public static long mark(Hash transaction) {
+        return transaction.bytes().longAt(0) >>> Short.SIZE;
+    }
+
+    public Scope scope() {
+        return scope;
+    }
+
+    /** The entry of the whole network. */
+    public Address at() {
+        return Objects.requireNonNull(OF_NETWORK.get(this), name());
+    }
+
+    /** The entry of a member or an invitation. */
+    public Address at(PublicKey key) {
+        return address(Scope.KEY, new byte[] {code}, key.toArray());
+    }
+
+    /** One word of a value of the whole network. */
+    public Address at(int word) {
+        return address(Scope.NETWORK_WORDS, new byte[] {code, (byte) word});
+    }
+
+    /** One word of a value of an account. */
+    public Address at(Address account, int word) {
+        return address(Scope.ACCOUNT, new byte[] {code}, account.bytes().toArray(), new byte[] {(byte) word});
+    }
+
+    /** The entry of a bond. */
+    public Address at(Bytes owner, PublicKey validator, long height) {
+        byte[] end =
+                ByteBuffer.allocate(1 + Long.BYTES).put(code).putLong(height).array();
+        return address(Scope.BOND, owner.toArray(), validator.toArray(), end);
+    }
+
+    private Address address(Scope asked, byte[]... parts) {
+        Check.invariant(asked == scope, "%s has the scope %s, not %s", this, scope, asked);
+        return new Address(Hash.tagged(domain, parts).bytes().slice(0, Address.SIZE));
+    }
+}

@@ -1,0 +1,63 @@
+package org.kindling.protocol.internal;
+
+import org.kindling.protocol.ledger.RuleSet;
+
+/**
+ * What a version of the rules can do, each with the first version that has it. Callers ask for a feature, so that only
+ * this table knows the numbers. {@code vectors/state.txt} has a copy, with which JavaScript compares its own.
+ */
+public enum Feature {
+    /** Payments, records, stakes, members, and the exclusion of validators by arbiters. */
+    BASICS(1),
+    /** The state has entries for the rules. */
+    STORED_RULES(2),
+    /** The state has a clock. */
+    CLOCK(2),
+    /** Transactions and invitations can expire at a time. */
+    EXPIRY_BY_TIME(2),
+    /** A payment can contain its reference. */
+    REFERENCES(2),
+    /** An account can change its signers, and administrators can recover it. */
+    KEY_CHANGES(2),
+    /** Administrators can rename a member. */
+    RENAMING(2),
+    /** Administrators can replace the secret of a private network. */
+    SECRET_RENEWAL(2),
+    /** An administrator can object to its removal. */
+    NOTICE(2),
+    /** One key can be validator and administrator. */
+    DUAL_ROLE(2),
+    /** An appointed validator counts from its first sign of life. */
+    AWAITED_VALIDATORS(2),
+    /** Administrators can exclude lost validators. */
+    EXCLUSION_BY_ADMINISTRATORS(2),
+    /** A network can rest while everything is final. */
+    REST(2),
+    /** A network can limit what members write without a fee. */
+    QUOTA(2),
+    /** A header has a digest of the state of finality, so that a new peer can start from a snapshot. */
+    SNAPSHOTS(2),
+    /** A network can inherit balances and members from another. */
+    FORKS(2),
+    /** A spec can name its unit. */
+    UNITS(2);
+
+    private final int firstVersion;
+
+    Feature(int firstVersion) {
+        this.firstVersion = firstVersion;
+    }
+
+    public int firstVersion() {
+        return firstVersion;
+    }
+
+    /** Whether this version of the rules has it. */
+    public boolean isIn(long version) {
+        return version >= firstVersion;
+    }
+
+    public boolean isIn(RuleSet rules) {
+        return isIn(rules.version());
+    }
+}

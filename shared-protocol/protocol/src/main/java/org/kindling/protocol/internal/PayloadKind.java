@@ -1,0 +1,109 @@
+package org.kindling.protocol.internal;
+
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Transaction;
+
+/** The kinds of payloads, for switch expressions without a default: each of them then asks about a new kind. */
+public enum PayloadKind {
+    TRANSFER,
+    INSCRIPTION,
+    NOTARISATION,
+    STAKE,
+    UNSTAKE,
+    WITHDRAWAL,
+    EXCLUSION,
+    JOIN,
+    CHANGE_MEMBER,
+    SET_KEYS,
+    RECOVER_KEYS,
+    READY,
+    RENEW_SECRET,
+    RENAME,
+    INHERIT;
+
+    private static final PayloadCases<PayloadKind> KINDS = new PayloadCases<>() {
+        @Override
+        public PayloadKind transfer(Payload.Transfer payload) {
+            return TRANSFER;
+        }
+
+        @Override
+        public PayloadKind inscription(Payload.Inscription payload) {
+            return INSCRIPTION;
+        }
+
+        @Override
+        public PayloadKind notarisation(Payload.Notarisation payload) {
+            return NOTARISATION;
+        }
+
+        @Override
+        public PayloadKind stake(Payload.Stake payload) {
+            return STAKE;
+        }
+
+        @Override
+        public PayloadKind unstake(Payload.Unstake payload) {
+            return UNSTAKE;
+        }
+
+        @Override
+        public PayloadKind withdrawal(Payload.Withdrawal payload) {
+            return WITHDRAWAL;
+        }
+
+        @Override
+        public PayloadKind goOn(Payload.GoOn payload) {
+            return EXCLUSION;
+        }
+
+        @Override
+        public PayloadKind join(Payload.Join payload) {
+            return JOIN;
+        }
+
+        @Override
+        public PayloadKind changeMember(Payload.ChangeMember payload) {
+            return CHANGE_MEMBER;
+        }
+
+        @Override
+        public PayloadKind setKeys(PayloadV2.SetKeys payload) {
+            return SET_KEYS;
+        }
+
+        @Override
+        public PayloadKind recoverKeys(PayloadV2.RecoverKeys payload) {
+            return RECOVER_KEYS;
+        }
+
+        @Override
+        public PayloadKind ready(PayloadV2.Ready payload) {
+            return READY;
+        }
+
+        @Override
+        public PayloadKind renewSecret(PayloadV2.RenewSecret payload) {
+            return RENEW_SECRET;
+        }
+
+        @Override
+        public PayloadKind rename(PayloadV2.Rename payload) {
+            return RENAME;
+        }
+
+        @Override
+        public PayloadKind inherit(PayloadV2.Inherit payload) {
+            return INHERIT;
+        }
+    };
+
+    public static PayloadKind of(Payload payload) {
+        return payload.fold(KINDS);
+    }
+
+    public static PayloadKind of(Transaction transaction) {
+        return of(transaction.body().payload());
+    }
+}

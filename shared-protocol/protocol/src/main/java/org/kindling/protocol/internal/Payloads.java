@@ -1,0 +1,55 @@
+package org.kindling.protocol.internal;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.MemberChange;
+
+/** Finds one kind of payload, for callers that no other kind concerns; the others use {@link PayloadKind}. */
+public final class Payloads {
+    private Payloads() {}
+
+    public static Optional<Payload.Transfer> transfer(Payload payload) {
+        return payload instanceof Payload.Transfer transfer ? Optional.of(transfer) : Optional.empty();
+    }
+
+    public static boolean isTransfer(Transaction transaction) {
+        return transfer(transaction.body().payload()).isPresent();
+    }
+
+    /** The payments of a transfer; none for other transactions. */
+    public static List<Payment> payments(Transaction transaction) {
+        return transfer(transaction.body().payload())
+                .map(Payload.Transfer::payments)
+                .orElse(List.of());
+    }
+
+    /** The hash that a payload notarises. */
+    public static Optional<Hash> document(Payload payload) {
+        return payload instanceof Payload.Notarisation given ? Optional.of(given.document()) : Optional.empty();
+    }
+
+    /** The credential with which a payload admits its sender. */
+    public static Optional<Credential> credential(Payload payload) {
+        return payload instanceof Payload.Join join ? Optional.of(join.credential()) : Optional.empty();
+    }
+
+    /** What administrators decide about a member with a transaction. */
+    public static Optional<MemberChange> decision(Transaction transaction) {
+        return transaction.body().payload() instanceof Payload.ChangeMember change
+                ? Optional.of(change.change())
+                : Optional.empty();
+    }
+
+    /** The statement with which a transaction excludes validators. */
+    public static Optional<Recovery> exclusion(Transaction transaction) {
+        return transaction.body().payload() instanceof Payload.GoOn goOn
+                ? Optional.of(goOn.recovery())
+                : Optional.empty();
+    }
+}

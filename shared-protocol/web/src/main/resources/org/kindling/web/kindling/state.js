@@ -1,0 +1,64 @@
+// What the numbers of a proven state mean. The tests compare all this with the vectors of the protocol.
+import {entries} from './addresses.js';
+import {hex} from './bytes.js';
+import {check} from './errors.js';
+
+/** @typedef {import('./proofs.js').Proven} Proven */
+
+/** The features of the rules that clients ask for, each with the first version that has it. */
+export const FIRST_VERSIONS = {'expiry-by-time': 2, references: 2, 'key-changes': 2, renaming: 2};
+
+/** @typedef {keyof typeof FIRST_VERSIONS} Feature */
+
+const ROLE_CODES = 4;
+const MARK_DIGITS = 12;
+const TIME_MIN = 1e12;
+
+/** @type {(version: number, feature: Feature) => boolean} */
+export const hasFeature = (version, feature) => version >= FIRST_VERSIONS[feature];
+
+/**
+ * The end of the validity of a transaction or an invitation, which is encoded as one number.
+ * @type {(encoded: number) => {kind: 'height' | 'time', last: number}}
+ */
+export const expiryOf = encoded => ({kind: encoded < TIME_MIN ? 'height' : 'time', last: encoded});
+
+/** @type {(encoded: number, height: number, timeMillis: number) => boolean} */
+export function isPast(encoded, height, timeMillis) {
+  const {kind, last} = expiryOf(encoded);
+  return (kind === 'time' ? timeMillis : height) > last;
+}
+
+/** @type {(proven: Proven, address: Uint8Array) => import('./proofs.js').Account} */
+export function accountIn(proven, address) {
+  const account = proven.accounts.get(hex(address));
+  check(account, 'incomplete', 'The proof lacks what was asked for.');
+  return account;
+}
+
+/**
+ * Reads entries by their meaning. The proof must have been asked for their addresses, see `entries`.
+ * @param {Proven} proven
+ */
+export function stateOf(proven) {
+  /** @param {Uint8Array} entry */
+  const number = entry => accountIn(proven, entry).nonce;
+  return {
+    idleMillis: () => number(entries.idleMillis()),
+    /** A key that is validator and administrator counts as an administrator. @param {Uint8Array} key */
+    member(key) {
+      const stored = number(entries.role(key));
+      return {role: stored % ROLE_CODES, sequence: Math.floor(stored / ROLE_CODES), isKnown: stored > 0};
+    },
+    /** @param {Uint8Array} invitation */
+    uses: invitation => number(entries.uses(invitation)),
+    /** Whether no transaction after this one has changed the name. @type {(key: Uint8Array, id?: string) => boolean} */
+    isLatestName: (key, id = '') => [0, parseInt(id.slice(0, MARK_DIGITS), 16)].includes(number(entries.renamed(key))),
+    /** @param {Uint8Array} address */
+    keyChanges: address => number(entries.keyChanges(address)),
+    /** @param {Uint8Array} address */
+    recoveryMillis: address => number(entries.recoveryMillis(address)),
+    /** @param {Uint8Array} address */
+    recoveryDue: address => number(entries.recoveryDue(address))
+  };
+}

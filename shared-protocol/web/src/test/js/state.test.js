@@ -1,0 +1,71 @@
+// The entries of the state, against the file that Java's StateVectorsTest reads.
+import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
+import {test} from 'node:test';
+import {Key, addressOf, entries, hex} from 'kindling-client';
+import {FIRST_VERSIONS, expiryOf, isPast, stateOf} from '../../main/resources/org/kindling/web/kindling/state.js';
+
+const FILE = new URL('../../../../protocol/src/test/resources/vectors/state.txt', import.meta.url);
+const KEY = new Key(new Uint8Array(32).fill(1)).publicKey;
+
+function lines(first) {
+  const found = readFileSync(FILE, 'utf8')
+    .split('\n')
+    .filter(line => line.startsWith(`${first} `))
+    .map(line => line.split(' ').slice(1));
+  assert.ok(found.length, `no line with ${first}`);
+  return found;
+}
+
+const table = first => Object.fromEntries(lines(first));
+const stateWith = (entry, nonce) => stateOf({accounts: new Map([[hex(entry), {balance: 0, nonce}]])});
+
+test('every entry has the address of its kind, and is read there', () => {
+  const kinds = {
+    idleMillis: ['idle'],
+    role: ['member', KEY],
+    uses: ['invitation', KEY],
+    renamed: ['renamed', KEY],
+    keyChanges: ['key-changes', addressOf(KEY)],
+    recoveryMillis: ['recovery-delay', addressOf(KEY)],
+    recoveryDue: ['recovery-due', addressOf(KEY)]
+  };
+  assert.deepEqual(Object.keys(entries), Object.keys(kinds));
+  for (const [name, [kind, subject]] of Object.entries(kinds)) {
+    const entry = entries[name](subject);
+    assert.equal(hex(entry), table('entry')[kind], name);
+    if (!['role', 'renamed'].includes(name)) assert.equal(stateWith(entry, 7)[name](subject), 7, name);
+  }
+});
+
+test('a member has its role and sequence', () => {
+  for (const [stored, role, sequence] of lines('member').map(line => line.map(Number))) {
+    assert.deepEqual(stateWith(entries.role(KEY), stored).member(KEY), {role, sequence, isKnown: role + sequence > 0});
+  }
+});
+
+test('only the marked transaction has the latest name', () => {
+  for (const [id, stored] of lines('mark')) {
+    const renamed = stateWith(entries.renamed(KEY), Number(stored));
+    assert.equal(renamed.isLatestName(KEY, id), true);
+    assert.equal(renamed.isLatestName(KEY, `00${id.slice(2)}`), false);
+    assert.equal(renamed.isLatestName(KEY, undefined), false);
+    assert.equal(stateWith(entries.renamed(KEY), 0).isLatestName(KEY, undefined), true);
+  }
+});
+
+test('an expiry is a height or a time', () => {
+  for (const [encoded, kind] of lines('expiry')) {
+    const last = Number(encoded);
+    assert.deepEqual(expiryOf(last), {kind, last});
+    assert.equal(isPast(last, last, last), false);
+    assert.equal(isPast(last, last + 1, 0), kind === 'height');
+    assert.equal(isPast(last, 0, last + 1), kind === 'time');
+  }
+});
+
+test('every feature has the first version that the protocol gives it', () => {
+  for (const [feature, version] of Object.entries(FIRST_VERSIONS)) {
+    assert.equal(version, Number(table('feature')[feature]), feature);
+  }
+});

@@ -50,7 +50,8 @@ test('every kind of transaction has its id, its sender and its signature', () =>
 });
 
 test('the wallet has words for every kind of transaction, or calls it another entry on purpose', () => {
-  const source = readFileSync(new URL('../../main/resources/org/kindling/web/wallet/deeds.js', import.meta.url), 'utf8');
+  const file = new URL('../../main/resources/org/kindling/web/wallet/deeds.js', import.meta.url);
+  const source = readFileSync(file, 'utf8');
   const common = ['network', 'branch', 'sender', 'nonce', 'fee', 'expiry', 'signers'];
   const others = ['inscription', 'newSecret', 'ready', 'recovery', 'stake', 'unstake', 'withdrawal'];
   const kinds = named('transaction-').flatMap(name => {

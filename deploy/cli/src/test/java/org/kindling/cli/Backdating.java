@@ -17,7 +17,7 @@ import org.kindling.peer.boundary.step.Actor;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.step.Step;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
@@ -64,7 +64,7 @@ final class Backdating implements Closeable {
         NetworkSpec spec = directoryPath.networkSpec().orElseThrow();
         Store store = directoryPath.store(spec, Runnable::run);
         stores.add(store);
-        RecoveredState recoveredState = store.recoveredState();
+        StoredState storedState = store.storedState();
         PeerPlan plan = new PeerPlan(
                 spec,
                 key,
@@ -78,7 +78,7 @@ final class Backdating implements Closeable {
                 Address.of(validator.publicKey()));
         LabPeer peer = simulation.add(
                 plan.votingAs(validator),
-                (setup, nothing, now) -> new Writing(new Peer(reading(setup, store), recoveredState, now), store));
+                (setup, nothing, now) -> new Writing(new Peer(reading(setup, store), storedState, now), store));
         peer.setClockAhead(Duration.between(Simulation.ORIGIN, since));
     }
 

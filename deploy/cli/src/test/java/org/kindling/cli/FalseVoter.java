@@ -13,8 +13,8 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.fault.FalseValidator;
 import org.kindling.peer.lab.model.FaultCounts;
@@ -65,8 +65,8 @@ final class FalseVoter {
     }
 
     /** Treats all votes signed with its key so far as its own. */
-    private static RecoveredState heir(Slot now) {
-        return new RecoveredState(
+    private static StoredState heir(Slot now) {
+        return new StoredState(
                 List.of(),
                 Optional.empty(),
                 List.of(),

@@ -73,7 +73,7 @@ final class VotedChain {
     VotedChain(NetworkSpec spec, Store store) throws IOException {
         this.spec = spec;
         this.store = store;
-        this.chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());
+        this.chain = new Chain(spec, Limits.standard(), store.archive(), store.storedState());
         this.mempool = new Mempool(spec, Limits.standard().mempool());
         this.templates = new BlockTemplates(spec, chain, mempool, () -> Block.BYTES_MAX, () -> votes, List::of);
     }
@@ -183,7 +183,7 @@ final class VotedChain {
         unwritten.forEach(block -> entries.add(new StoredEntry.CheckedBlock(block)));
         entries.add(new StoredEntry.FinalCheckpoint(
                 new LastFinal(chain.votesInBlocks().finalised(), Optional.empty())));
-        chain.snapshotDue().ifPresent(snapshot -> entries.add(new StoredEntry.StateSnapshot(snapshot)));
+        chain.stateFileDue().ifPresent(snapshot -> entries.add(new StoredEntry.StateSnapshot(snapshot)));
         store.persist(entries);
         unwritten.forEach(block -> chain.persisted(block.id()));
         unwritten.clear();

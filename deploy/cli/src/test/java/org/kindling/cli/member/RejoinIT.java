@@ -217,7 +217,7 @@ final class RejoinIT {
     private LastSigned lastSigned(String peer) throws IOException {
         try (PeerFiles files = PeerFiles.open(directory.resolve(peer), report -> {});
                 Store store = files.store(files.networkSpec().orElseThrow(), Runnable::run)) {
-            return store.recoveredState().lastSigned();
+            return store.storedState().lastSigned();
         }
     }
 }

@@ -18,9 +18,9 @@ public record Voter(PublicKey key, Part part, long stake, Sign sign, long lastSe
     /** Its place in a change of validators. */
     public enum Part {
         PRESENT,
-        /** Only in the set before the last change, whose votes are needed until that is settled. */
+        /** Only in the set before the last change, whose votes are needed until that is complete. */
         LEAVING,
-        /** Its appointment or stake is not final yet, or the change that adds it is not settled. */
+        /** Its appointment or stake is not final yet, or the change that adds it is not complete. */
         ENTERING
     }
 

@@ -350,7 +350,7 @@ final class CurrentPeerView implements PeerView {
     @Override
     public long unconfirmedTimeMillis() {
         boolean isDisputeOpen =
-                ownVotes.isClockDisputed() && components.sessions.settled().isEmpty();
+                ownVotes.isClockDisputed() && components.sessions.established().isEmpty();
         return (components.witness.isMissing() || isDisputeOpen)
                         && components
                                 .chain
@@ -408,7 +408,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public List<Link> links() {
-        return components.sessions.settled().stream().map(this::link).toList();
+        return components.sessions.established().stream().map(this::link).toList();
     }
 
     private Link link(Session session) {

@@ -46,7 +46,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
     @Override
     public void addressesChanged(Event.AddressesChanged event) {
         event.cut().forEach(link -> handlers.links.disconnected(link, ADDRESS_LOST, nowMillis));
-        if (!event.cut().isEmpty() || components.sessions.settled().isEmpty()) {
+        if (!event.cut().isEmpty() || components.sessions.established().isEmpty()) {
             components.localAddress.moved();
             components.discovery.moved(nowMillis);
             components.traversal.retrySoon(nowMillis);
@@ -105,7 +105,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
         @Override
         public NoResult confirmTime(Instruction.ConfirmTime instruction) {
             components.witness.confirm(instruction, nowMillis);
-            if (components.sessions.settled().isEmpty()
+            if (components.sessions.established().isEmpty()
                     && handlers.ownVotes.isClockDisputed()
                     && TimeWitness.agrees(instruction.timeMillis().orElse(0) - nowMillis)) {
                 // The peers that disputed the clock are gone.
@@ -324,7 +324,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
             components.storage.postpone(write.block(), write);
         }
 
-        /** {@code StorageRecovery.failed} has scheduled the next attempt. */
+        /** {@code StorageRetry.failed} has scheduled the next attempt. */
         @Override
         public void tryDiskAgain(PendingOperation.TryDiskAgain write) {}
 

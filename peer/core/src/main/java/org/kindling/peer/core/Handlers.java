@@ -4,7 +4,7 @@ import java.util.function.Function;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.block.BlockHandler;
 import org.kindling.peer.core.block.BlockImporter;
 import org.kindling.peer.core.block.BlockProduction;
@@ -89,7 +89,7 @@ final class Handlers {
     final Backfill backfill;
     final SnapshotJoin snapshotJoin;
 
-    Handlers(PeerComponents peer, RecoveredState recovered, long nowMillis) {
+    Handlers(PeerComponents peer, StoredState recovered, long nowMillis) {
         PeerSetup setup = peer.setup;
         Chain chain = peer.chain;
         Mempool mempool = peer.mempool;
@@ -108,7 +108,7 @@ final class Handlers {
         submissions = new SubmissionHandler(
                 spec, chain, mempool, peer.own, gossip, peer.backpressure, peer.storage, operations, out);
         ownTransactions = new OwnTransactionTracker(
-                peer.own, peer.settlement, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
+                peer.own, peer.finalHeight, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
         ownVotes = ownVotes(peer, this::keyAt, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
@@ -131,7 +131,7 @@ final class Handlers {
         certificates = new CertificateHandler(spec, chain, finality, sessions, sync, operations, out);
         votes = new VoteHandler(chain, finality, gossip, ownVotes, certificates, operations, out);
 
-        maintenance = new ChainMaintenance(chain, peer.settlement, peer.storage, operations, out);
+        maintenance = new ChainMaintenance(chain, peer.finalHeight, peer.storage, operations, out);
         importer = importer(peer);
         headers = new HeaderHandler(chain, sync, gossip, sessions, out);
         blocks = new BlockHandler(
@@ -204,7 +204,7 @@ final class Handlers {
     }
 
     private static OwnVotes ownVotes(
-            PeerComponents peer, Function<Session, PublicKey> keyAt, RecoveredState recovered, long nowMillis) {
+            PeerComponents peer, Function<Session, PublicKey> keyAt, StoredState recovered, long nowMillis) {
         SigningHistory history = new SigningHistory(
                 peer.setup, recovered, peer.chain, peer.finality, peer.sync, peer.sessions, peer.discovery, nowMillis);
         VotingClock votingClock =

@@ -9,7 +9,7 @@ import org.kindling.peer.boundary.step.Actor;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.step.Step;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.protocol.Check;
 
 /**
@@ -35,14 +35,14 @@ public final class Peer implements Actor {
     private Instant wakeAt = Instant.MIN;
 
     /** @param now start time; no step may be earlier */
-    public Peer(PeerSetup setup, RecoveredState recoveredState, Instant now) {
+    public Peer(PeerSetup setup, StoredState storedState, Instant now) {
         this.machineMillis = now.toEpochMilli();
         this.nowMillis = machineMillis;
-        this.components = new PeerComponents(setup, recoveredState, nowMillis);
-        this.handlers = new Handlers(components, recoveredState, nowMillis);
+        this.components = new PeerComponents(setup, storedState, nowMillis);
+        this.handlers = new Handlers(components, storedState, nowMillis);
         this.timers = new Timers(components, handlers);
         this.view = new CurrentPeerView(components, handlers, () -> nowMillis);
-        handlers.transactions.restore(recoveredState);
+        handlers.transactions.restore(storedState);
         handlers.records.check(Optional.empty(), "capsule", setup.records(), nowMillis);
     }
 

@@ -6,7 +6,7 @@ import org.kindling.peer.boundary.ConsensusKind;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.congestion.Backpressure;
 import org.kindling.peer.core.congestion.SlotLoadMonitor;
@@ -24,7 +24,7 @@ import org.kindling.peer.core.membership.TrackerSecret;
 import org.kindling.peer.core.mempool.BlockTemplates;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperations;
-import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.peer.core.rules.LongStall;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.rules.RuleHandler;
@@ -32,8 +32,8 @@ import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.session.CommonTime;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.sync.Sync;
+import org.kindling.peer.core.transaction.FinalHeight;
 import org.kindling.peer.core.transaction.OwnTransactions;
-import org.kindling.peer.core.transaction.Settlement;
 import org.kindling.peer.core.traversal.Traversal;
 import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.TimeWitness;
@@ -81,39 +81,39 @@ final class PeerComponents {
     final Producer producer;
     final SlotLoadMonitor slotLoad;
     final Backpressure backpressure;
-    final Settlement settlement;
-    final StorageRecovery storage;
+    final FinalHeight finalHeight;
+    final StorageRetry storage;
     final VoteParticipation participation;
     final ValidatorExits exits;
 
-    PeerComponents(PeerSetup setup, RecoveredState recoveredState, long nowMillis) {
+    PeerComponents(PeerSetup setup, StoredState storedState, long nowMillis) {
         Limits limits = setup.limits();
         this.setup = setup;
         this.self = NodeId.of(setup.key().publicKey());
         this.network = setup.spec().id();
         this.announced = setup.spec().announcedId();
         this.sessions = new Sessions(self, announced, limits, setup.random());
-        recoveredState.addressBook().bans().forEach(sessions.bans()::add);
-        this.discovery = new Discovery(self, setup, recoveredState.addressBook(), setup.random());
+        storedState.addressBook().bans().forEach(sessions.bans()::add);
+        this.discovery = new Discovery(self, setup, storedState.addressBook(), setup.random());
         this.localAddress = new LocalAddress(setup.reachableAt(), setup.openPort(), setup.isPunching());
         this.gossip = new Gossip(limits.gossip(), setup.random(), nowMillis);
         this.compactBlocks = new CompactBlocks(limits.gossip());
         this.mempool = new Mempool(setup.spec(), limits.mempool());
-        this.chain = new Chain(setup.spec(), limits, setup.archive(), recoveredState);
+        this.chain = new Chain(setup.spec(), limits, setup.archive(), storedState);
         chain.advanceTo(nowMillis);
         setup.vouched().ifPresent(chain::require);
         this.secret = new TrackerSecret(setup, chain);
         this.traversal = new Traversal(setup, sessions, discovery, localAddress, secret, out);
-        if (recoveredState.recordSequence() > 0) {
+        if (storedState.recordSequence() > 0) {
             traversal.restarted(nowMillis);
         }
         this.time = new CommonTime(setup.spec(), sessions, gossip::hasLink);
         this.clock = new ClockWatch(sessions, time, discovery::hasEverAnswered, chain.futureMillisMax());
-        this.finality = new Finality(setup.spec(), chain, recoveredState, operations);
-        this.rules = new RuleHandler(setup, recoveredState.proposals(), chain, sessions, operations, out);
+        this.finality = new Finality(setup.spec(), chain, storedState, operations);
+        this.rules = new RuleHandler(setup, storedState.proposals(), chain, sessions, operations, out);
         this.rest = new Rest(setup.spec(), chain, mempool, this::hasMoreThanTransactions, nowMillis);
         this.stall = new LongStall(setup.spec(), chain, rest, sessions, nowMillis);
-        this.witness = new TimeWitness(chain, rest, sessions, mempool, recoveredState.signatures());
+        this.witness = new TimeWitness(chain, rest, sessions, mempool, storedState.signatures());
         this.sync = new Sync(limits.sync(), chain, setup.random(), quietMillis(setup.spec()), nowMillis);
         this.backpressure = new Backpressure(setup, chain, mempool, gossip);
         this.producer = producer(nowMillis);
@@ -123,17 +123,17 @@ final class PeerComponents {
         if (setup.isMining()) {
             producer.start();
         }
-        this.ownRecord = new OwnRecord(setup, localAddress, recoveredState.recordSequence(), roles(), nowMillis);
-        this.storage = new StorageRecovery(ownRecord, operations, out);
-        this.settlement = new Settlement(setup.spec(), chain, finality);
-        recoveredState.snapshot().ifPresent(settlement::startAt);
+        this.ownRecord = new OwnRecord(setup, localAddress, storedState.recordSequence(), roles(), nowMillis);
+        this.storage = new StorageRetry(ownRecord, operations, out);
+        this.finalHeight = new FinalHeight(setup.spec(), chain, finality);
+        storedState.snapshot().ifPresent(finalHeight::startAt);
         this.participation = new VoteParticipation(
                 chain,
                 finality.book(),
                 setup.spec().voting().checkpointSlots(),
                 rest::wasRestingLately,
                 stall::showsLife);
-        this.exits = new ValidatorExits(setup, recoveredState.lastSigned(), chain, finality);
+        this.exits = new ValidatorExits(setup, storedState.lastSigned(), chain, finality);
     }
 
     /** A proof of guilt may be known here alone, so only a peer that can include it expects a block for it. */

@@ -16,8 +16,8 @@ import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.step.Step;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -32,7 +32,7 @@ import org.kindling.protocol.message.Message;
 public final class IsolatedPeer {
     static final long BIRTH = BlockFixture.GENESIS_MILLIS + 3_600_000;
 
-    private final Peer peer = new Peer(setup(), RecoveredState.nothing(), Instant.ofEpochMilli(BIRTH));
+    private final Peer peer = new Peer(setup(), StoredState.nothing(), Instant.ofEpochMilli(BIRTH));
     private final Deque<Action> open = new ArrayDeque<>();
     private final List<Message> sent = new ArrayList<>();
     private final List<Fact> facts = new ArrayList<>();

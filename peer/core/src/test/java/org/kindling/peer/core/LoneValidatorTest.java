@@ -17,8 +17,8 @@ import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.step.Step;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.protocol.crypto.KeyPair;
@@ -35,7 +35,7 @@ final class LoneValidatorTest {
     private final NetworkSpec spec = StakeChainFixture.spec(Voting.Stall.WAIT, List.of(KEY));
     private final Deque<Written> disk = new ArrayDeque<>();
     private long now = spec.genesisTimeMillis() + 10 * SLOT_MILLIS;
-    private final Peer peer = new Peer(setup(), RecoveredState.nothing(), Instant.ofEpochMilli(now));
+    private final Peer peer = new Peer(setup(), StoredState.nothing(), Instant.ofEpochMilli(now));
     private long wakeAt = now;
     private long blockMillis;
 

@@ -21,9 +21,9 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -77,7 +77,7 @@ public final class PeerFixture {
     }
 
     public PeerFixture(List<Endpoint> reachableAt, List<String> trackers) {
-        this(BlockFixture.SPEC, START, reachableAt, trackers, RecoveredState.nothing(), id -> Optional.empty());
+        this(BlockFixture.SPEC, START, reachableAt, trackers, StoredState.nothing(), id -> Optional.empty());
     }
 
     /** A peer that may be behind NAT, with hosts in the internet at the other end of its links. */
@@ -89,7 +89,7 @@ public final class PeerFixture {
                     to.trackers = trackers;
                     to.isPunching = true;
                 },
-                RecoveredState.nothing());
+                StoredState.nothing());
         home.hosts = number -> "60." + number + ".0.1";
         home.seenHost = "203.0.113.7";
         return home;
@@ -97,7 +97,7 @@ public final class PeerFixture {
 
     /** A first run in this network. */
     public PeerFixture(NetworkSpec spec) {
-        this(spec, RecoveredState.nothing(), id -> Optional.empty());
+        this(spec, StoredState.nothing(), id -> Optional.empty());
     }
 
     /** A first run in this network, which was created ten seconds ago. */
@@ -107,12 +107,12 @@ public final class PeerFixture {
                 BlockFixture.GENESIS_MILLIS + 10_000,
                 List.of(new Endpoint("10.0.0.1", 7000)),
                 List.of(),
-                RecoveredState.nothing(),
+                StoredState.nothing(),
                 id -> Optional.empty());
     }
 
-    public PeerFixture(NetworkSpec spec, RecoveredState recoveredState, Archive archive) {
-        this(spec, START, List.of(new Endpoint("10.0.0.1", 7000)), List.of(), recoveredState, archive);
+    public PeerFixture(NetworkSpec spec, StoredState storedState, Archive archive) {
+        this(spec, START, List.of(new Endpoint("10.0.0.1", 7000)), List.of(), storedState, archive);
     }
 
     private PeerFixture(
@@ -120,7 +120,7 @@ public final class PeerFixture {
             long now,
             List<Endpoint> reachableAt,
             List<String> trackers,
-            RecoveredState recoveredState,
+            StoredState storedState,
             Archive archive) {
         this(
                 spec,
@@ -130,10 +130,10 @@ public final class PeerFixture {
                     to.trackers = trackers;
                     to.archive = archive;
                 },
-                recoveredState);
+                storedState);
     }
 
-    private PeerFixture(NetworkSpec spec, long now, Consumer<PeerSetup.Changes> change, RecoveredState recoveredState) {
+    private PeerFixture(NetworkSpec spec, long now, Consumer<PeerSetup.Changes> change, StoredState storedState) {
         this.spec = spec;
         this.now = now;
         PeerSetup setup = PeerSetup.of(spec, BlockFixture.key("node"), new SplittableRandom(1))
@@ -143,20 +143,20 @@ public final class PeerFixture {
                     to.rewardTo = BlockFixture.MINER;
                     change.accept(to);
                 });
-        peer = new Peer(setup, recoveredState, Instant.ofEpochMilli(now));
+        peer = new Peer(setup, storedState, Instant.ofEpochMilli(now));
     }
 
     /** The peer after a restart, with the entries from its disk. */
     public PeerFixture restarted(long laterMillis) {
-        return restarted(laterMillis, RecoveredState.Signatures.ON_DISK);
+        return restarted(laterMillis, StoredState.Signatures.ON_DISK);
     }
 
-    public PeerFixture restarted(long laterMillis, RecoveredState.Signatures signatures, String... trackers) {
+    public PeerFixture restarted(long laterMillis, StoredState.Signatures signatures, String... trackers) {
         return restartedWith(laterMillis, signatures, to -> to.trackers = List.of(trackers));
     }
 
     public PeerFixture restartedWith(
-            long laterMillis, RecoveredState.Signatures signatures, Consumer<PeerSetup.Changes> change) {
+            long laterMillis, StoredState.Signatures signatures, Consumer<PeerSetup.Changes> change) {
         Map<Hash, Block> blocks = new LinkedHashMap<>();
         Optional<LastFinal> last = Optional.empty();
         LastSigned signed = LastSigned.NOTHING;
@@ -171,7 +171,7 @@ public final class PeerFixture {
                 signed = vote.signed();
             }
         }
-        RecoveredState recoveredState = new RecoveredState(
+        StoredState storedState = new StoredState(
                 blocks.values().stream().map(Block::header).toList(),
                 Optional.empty(),
                 List.of(),
@@ -188,7 +188,7 @@ public final class PeerFixture {
                     to.reachableAt = List.of(new Endpoint("10.0.0.1", 7000));
                     to.archive = id -> Optional.ofNullable(blocks.get(id));
                 }),
-                recoveredState);
+                storedState);
         next.written.addAll(written);
         return next;
     }

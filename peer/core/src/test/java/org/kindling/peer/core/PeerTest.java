@@ -20,8 +20,8 @@ import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.step.Step;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.InvariantBroken;
@@ -45,7 +45,7 @@ class PeerTest {
     private static final KeyPair STRANGER = BlockFixture.key("stranger");
 
     private final List<Action> actions = new ArrayList<>();
-    private final Peer peer = new Peer(setup(), RecoveredState.nothing(), Instant.ofEpochMilli(BIRTH));
+    private final Peer peer = new Peer(setup(), StoredState.nothing(), Instant.ofEpochMilli(BIRTH));
     private long now = BIRTH;
 
     private static PeerSetup setup() {

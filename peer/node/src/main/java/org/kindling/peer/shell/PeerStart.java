@@ -21,8 +21,8 @@ import org.kindling.files.ShellQuoting;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.RecoveredState;
-import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
+import org.kindling.peer.boundary.storage.StoredState;
+import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.CredentialFile;
@@ -201,14 +201,14 @@ record PeerStart(Facilities facilities, PeerOptions options) {
 
     private Restored restored(OpenDirectory openDirectory, Endpoint bound, boolean isPunching, Instant now)
             throws IOException {
-        RecoveredState recovered = recoveredState(openDirectory, false);
+        StoredState recovered = storedState(openDirectory, false);
         Peer core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
         if (hasSignaturesOfAnotherKey(recovered, core.view(), openDirectory)) {
             // A start with the wrong key file must not hinder the next one with the key that the ledger counts.
             if (AbsentKey.find(options, core.view()).isEmpty()) {
                 BackupMark.in(options.directory()).write();
             }
-            recovered = recoveredState(openDirectory, true);
+            recovered = storedState(openDirectory, true);
             core = new Peer(setup(openDirectory, bound, isPunching), recovered, now);
         }
         long stored = highestViable(recovered.headers(), core.view());
@@ -283,7 +283,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
      * Whether the directory has last signed with another key than this validator, and so knows nothing about it. The
      * blocks that appoint the key may still be missing.
      */
-    private boolean hasSignaturesOfAnotherKey(RecoveredState recovered, PeerView view, OpenDirectory openDirectory)
+    private boolean hasSignaturesOfAnotherKey(StoredState recovered, PeerView view, OpenDirectory openDirectory)
             throws IOException {
         PublicKey key = view.ownValidator().key();
         return options.production().validator().isPresent()
@@ -297,8 +297,8 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                                 record.node().equals(openDirectory.node().hex()));
     }
 
-    private RecoveredState recoveredState(OpenDirectory openDirectory, boolean isOfAnotherKey) throws IOException {
-        RecoveredState recovered = openDirectory.store().recoveredState();
+    private StoredState storedState(OpenDirectory openDirectory, boolean isOfAnotherKey) throws IOException {
+        StoredState recovered = openDirectory.store().storedState();
 
         LastSigned known = recovered.lastSigned();
         Optional<LastSigned> ahead = signerRecords().stream()

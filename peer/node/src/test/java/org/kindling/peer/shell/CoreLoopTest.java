@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.diagnosis.EventName;
 import org.kindling.peer.shell.workers.EventWaits;
@@ -67,7 +67,7 @@ final class CoreLoopTest {
         NetworkSpec spec =
                 new NetworkSpec("loop", BIRTH.toEpochMilli(), "kl", 1, rules, Amount.of(1), Amount.of(1), List.of());
         PeerSetup setup = PeerSetup.of(spec, PeerNetworkFixture.key(1), new Random(1));
-        return new Peer(setup, RecoveredState.nothing(), BIRTH);
+        return new Peer(setup, StoredState.nothing(), BIRTH);
     }
 
     /** An executor that does nothing, and whose disk throws. */

@@ -183,7 +183,7 @@ final class DiskWriterTest {
 
     private long sequenceKept() throws IOException {
         try (Store again = store()) {
-            return again.recoveredState().recordSequence();
+            return again.storedState().recordSequence();
         }
     }
 

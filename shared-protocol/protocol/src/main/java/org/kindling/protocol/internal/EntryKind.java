@@ -12,7 +12,8 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 
 /**
- * The catalogue of what the state holds besides accounts. An entry is a number in the nonce of an address without a key.
+ * The catalogue of what the state holds besides accounts. An entry is a number in the nonce of an address without a
+ * key.
  *
  * <p>Rationale: the state root then covers it, snapshots contain it, and an account proof proves it. It is not in the
  * balance, because any account can pay to any address.

@@ -4,8 +4,8 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 
 /**
- * {@link Payload.Cases} without its defaults, which are for programs of earlier releases: a class that lacks a kind does
- * not compile. Where most kinds are treated alike, a switch over {@link PayloadKind} is shorter.
+ * {@link Payload.Cases} without its defaults, which are for programs of earlier releases: a class that lacks a kind
+ * does not compile. Where most kinds are treated alike, a switch over {@link PayloadKind} is shorter.
  */
 public interface PayloadCases<R> extends Payload.Cases<R> {
     @Override

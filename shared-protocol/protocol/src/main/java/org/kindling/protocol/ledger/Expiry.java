@@ -10,8 +10,8 @@ import org.kindling.protocol.membership.Grant;
 /**
  * The end of the validity of a transaction or an invitation: a height or a time.
  *
- * <p>Both are encoded in one number, which {@link TransactionBody#expiry} and {@link Grant.Content#last} hold as a {@link
- * Height}. From {@link TransactionBody#TIME_MIN} on it is a time. The text of an expiry follows the word "at".
+ * <p>Both are encoded in one number, which {@link TransactionBody#expiry} and {@link Grant.Content#last} hold as a
+ * {@link Height}. From {@link TransactionBody#TIME_MIN} on it is a time. The text of an expiry follows the word "at".
  */
 public sealed interface Expiry {
     /** Valid up to the block at this height. */

@@ -63,11 +63,11 @@ public sealed interface StoredEntry {
     /**
      * The complete state at one block, so that a restart does not replay from genesis.
      *
-     * @param earlier the block of an earlier snapshot on the same chain; own transactions that are settled in it leave
+     * @param earlier the block of an earlier snapshot on the same chain; own transactions that are final in it leave
      *     the disk if it is final
-     * @param settled height up to which this chain is final
+     * @param finalHeight height up to which this chain is final
      */
-    record StateSnapshot(Snapshot snapshot, Optional<Hash> earlier, Height settled) implements StoredEntry {
+    record StateSnapshot(Snapshot snapshot, Optional<Hash> earlier, Height finalHeight) implements StoredEntry {
         /** A snapshot that removes no own transactions. */
         public StateSnapshot(Snapshot snapshot) {
             this(snapshot, Optional.empty(), Height.GENESIS);

@@ -10,7 +10,7 @@ import org.kindling.peer.core.gossip.CompactBlocks.Assembly;
 import org.kindling.peer.core.gossip.CompactBlocks.Offer;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.mempool.Mempool;
-import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -27,7 +27,7 @@ public final class BlockHandler {
     private final Gossip gossip;
     private final CompactBlocks compactBlocks;
     private final Mempool mempool;
-    private final StorageRecovery storage;
+    private final StorageRetry storage;
     private final Outbox out;
 
     public BlockHandler(
@@ -38,7 +38,7 @@ public final class BlockHandler {
             Gossip gossip,
             CompactBlocks compactBlocks,
             Mempool mempool,
-            StorageRecovery storage,
+            StorageRetry storage,
             Outbox out) {
         this.headers = headers;
         this.importer = importer;

@@ -5,7 +5,7 @@ import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.consensus.Producer;
 import org.kindling.peer.core.membership.MemberHandler;
-import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.peer.core.rules.RuleHandler;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.sync.Sync;
@@ -24,7 +24,7 @@ public final class BlockProduction {
     private final RuleHandler rules;
     private final Sync sync;
     private final ClockWatch clock;
-    private final StorageRecovery storage;
+    private final StorageRetry storage;
     private final Outbox out;
 
     public BlockProduction(
@@ -37,7 +37,7 @@ public final class BlockProduction {
             RuleHandler rules,
             Sync sync,
             ClockWatch clock,
-            StorageRecovery storage,
+            StorageRetry storage,
             Outbox out) {
         this.spec = spec;
         this.chain = chain;

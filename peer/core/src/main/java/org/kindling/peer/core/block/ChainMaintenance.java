@@ -7,8 +7,8 @@ import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
-import org.kindling.peer.core.operation.StorageRecovery;
-import org.kindling.peer.core.transaction.Settlement;
+import org.kindling.peer.core.operation.StorageRetry;
+import org.kindling.peer.core.transaction.FinalHeight;
 
 /** Writes snapshots, freezes old blocks and frees the memory of the chain. */
 public final class ChainMaintenance {
@@ -16,17 +16,17 @@ public final class ChainMaintenance {
     private static final long TIDY_AFTER_MILLIS = 250;
 
     private final Chain chain;
-    private final Settlement settlement;
-    private final StorageRecovery storage;
+    private final FinalHeight finalHeight;
+    private final StorageRetry storage;
     private final PendingOperations operations;
     private final Outbox out;
 
     private long tidyMillis = Long.MAX_VALUE;
 
     public ChainMaintenance(
-            Chain chain, Settlement settlement, StorageRecovery storage, PendingOperations operations, Outbox out) {
+            Chain chain, FinalHeight finalHeight, StorageRetry storage, PendingOperations operations, Outbox out) {
         this.chain = chain;
-        this.settlement = settlement;
+        this.finalHeight = finalHeight;
         this.storage = storage;
         this.operations = operations;
         this.out = out;
@@ -46,19 +46,19 @@ public final class ChainMaintenance {
 
     /** Writes the snapshot and the page of old blocks that are due. */
     public void writeDue() {
-        chain.snapshotDue().ifPresent(this::save);
+        chain.stateFileDue().ifPresent(this::save);
         freezeOldBlocks();
     }
 
     /** Saves the state, so that the next start has little to compute. */
     public void leave() {
         if (!storage.isBroken()) {
-            chain.snapshotDueAtStop().ifPresent(this::save);
+            chain.stateFileDueAtStop().ifPresent(this::save);
         }
     }
 
     private void save(Snapshot snapshot) {
-        operations.expect(out.persist(List.of(settlement.entry(snapshot))), new PendingOperation.Housekeeping());
+        operations.expect(out.persist(List.of(finalHeight.entry(snapshot))), new PendingOperation.Housekeeping());
     }
 
     private void freezeOldBlocks() {

@@ -39,7 +39,7 @@ public final class DamagedBlocks {
             return;
         }
         requestedMillis = nowMillis;
-        List<Session> links = sessions.settled();
+        List<Session> links = sessions.established();
 
         Hash block = damaged.get(random.nextInt(damaged.size()));
         if (!links.isEmpty() && chain.acceptAgain(block)) {

@@ -370,11 +370,11 @@ final class BodyHandler {
 
     private ChainChange moveHeadTo(BlockNode node) {
         BlockNode before = applied.tip();
-        long fork = applied.forkWith(node).height();
-        List<Block> abandoned = blocksAbove(fork);
+        long ancestor = applied.commonAncestorWith(node).height();
+        List<Block> abandoned = blocksAbove(ancestor);
         applied.moveTo(node);
         PeerView.Head head = node.head();
-        return new ChainChange.TipMoved(before.head(), head, abandoned, blocksAbove(fork));
+        return new ChainChange.TipMoved(before.head(), head, abandoned, blocksAbove(ancestor));
     }
 
     private List<Block> blocksAbove(long height) {

@@ -12,8 +12,8 @@ import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.Verdict.Waiting.Obstacle;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.storage.Archive;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.body.Unverified;
 import org.kindling.peer.core.chain.entry.Bond;
@@ -62,7 +62,7 @@ public final class Chain {
     private ChainIndex applied;
     private BodyHandler bodyHandler;
     private final KnownSignatures signatures;
-    private final SnapshotSchedule snapshotSchedule;
+    private final StateFileSchedule stateFileSchedule;
     private Checkpoints checkpoints;
     private Freezer freezer;
     private final StateNow stateNow;
@@ -75,9 +75,9 @@ public final class Chain {
     private boolean isProducerUnknown;
 
     /** Restores the chain from disk. Replays the blocks above the snapshot, which may take seconds. */
-    public Chain(NetworkSpec spec, Limits limits, Archive archive, RecoveredState recoveredState) {
+    public Chain(NetworkSpec spec, Limits limits, Archive archive, StoredState storedState) {
         this.limits = limits.chain();
-        ChainRestore.Restored restored = ChainRestore.run(spec, limits.chain(), archive, recoveredState);
+        ChainRestore.Restored restored = ChainRestore.run(spec, limits.chain(), archive, storedState);
         this.chainComponents = restored.components();
         this.tree = chainComponents.tree();
         this.applied = chainComponents.applied();
@@ -85,9 +85,9 @@ public final class Chain {
         this.freezer = new Freezer(chainComponents, limits.chain());
         this.signatures = new KnownSignatures(limits.mempool().transactionsMax());
         this.bodyHandler = new BodyHandler(chainComponents, signatures, limits.chain());
-        this.snapshotSchedule = new SnapshotSchedule(
+        this.stateFileSchedule = new StateFileSchedule(
                 limits.chain(),
-                recoveredState
+                storedState
                         .snapshot()
                         .filter(snapshot -> applied.contains(
                                 snapshot.block(), snapshot.height().value()))
@@ -101,7 +101,7 @@ public final class Chain {
     private Chain(Chain other) {
         this.limits = other.limits;
         this.signatures = other.signatures;
-        this.snapshotSchedule = other.snapshotSchedule;
+        this.stateFileSchedule = other.stateFileSchedule;
         this.stateNow = other.stateNow;
         this.required.addAll(other.required);
         use(other.chainComponents, other.bodyHandler, other.freezer);
@@ -295,7 +295,7 @@ public final class Chain {
         return new PeerView.Branch(
                 tip.header().height(),
                 tip.id(),
-                applied.forkWith(tip).header().height(),
+                applied.commonAncestorWith(tip).header().height(),
                 tip.header().timeMillis(),
                 tip.work(),
                 tip.isApplied());
@@ -600,7 +600,7 @@ public final class Chain {
     private List<ChainChange> counted(List<ChainChange> changes) {
         for (ChainChange change : changes) {
             if (change instanceof ChainChange.TipMoved moved && history == null) {
-                snapshotSchedule.moved(moved);
+                stateFileSchedule.moved(moved);
             }
         }
         return changes;
@@ -621,17 +621,17 @@ public final class Chain {
      * The next snapshot to write, if enough blocks or transactions were applied since the last one. Each snapshot is
      * returned once.
      */
-    public Optional<Snapshot> snapshotDue() {
+    public Optional<Snapshot> stateFileDue() {
         return history != null
-                ? history.snapshotDue()
-                : snapshotSchedule.due(applied).map(this::snapshot);
+                ? history.stateFileDue()
+                : stateFileSchedule.due(applied).map(this::snapshot);
     }
 
     /** The snapshot to write when the peer stops, if there is much to apply since the last one. */
-    public Optional<Snapshot> snapshotDueAtStop() {
+    public Optional<Snapshot> stateFileDueAtStop() {
         return history != null
-                ? history.snapshotDueAtStop()
-                : snapshotSchedule.dueAtStop(applied).map(this::snapshot);
+                ? history.stateFileDueAtStop()
+                : stateFileSchedule.dueAtStop(applied).map(this::snapshot);
     }
 
     /** Moves old blocks out of memory. */

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.body.ApplyBlock;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.state.LedgerState;
@@ -51,13 +51,13 @@ final class ChainRestore {
     }
 
     /** The chain as it is on disk, up to the first frozen block that is needed and lost. */
-    static Restored run(NetworkSpec spec, Limits.Chain limits, Archive archive, RecoveredState recoveredState) {
+    static Restored run(NetworkSpec spec, Limits.Chain limits, Archive archive, StoredState storedState) {
         long frozenMax = Long.MAX_VALUE;
         while (true) {
             ChainComponents chainComponents = ChainComponents.atGenesis(spec, limits, archive, frozenMax);
             try {
                 ChainRestore restore = new ChainRestore(chainComponents);
-                restore.run(recoveredState);
+                restore.run(storedState);
                 return new Restored(chainComponents, restore.transactions);
             } catch (FrozenBlockLost lost) {
                 frozenMax = lost.height() - 1;
@@ -65,26 +65,26 @@ final class ChainRestore {
         }
     }
 
-    private void run(RecoveredState recoveredState) {
+    private void run(StoredState storedState) {
         // The blocks above a snapshot of another peer were written before their ancestors.
-        recoveredState.headers().stream()
+        storedState.headers().stream()
                 .sorted(Comparator.comparing(BlockHeader::height))
                 .forEachOrdered(this::restore);
         // Only descendants of the last final checkpoint, and of the one that its certificate justifies, are restored,
         // however heavy other branches are.
-        recoveredState
+        storedState
                 .lastFinal()
                 .map(LastFinal::checkpoint)
                 .ifPresent(checkpoint -> chainComponents.startForkChoiceAt(checkpoint, Slot.GENESIS));
-        recoveredState
+        storedState
                 .lastFinal()
                 .map(LastFinal::justified)
                 .ifPresent(checkpoint -> chainComponents.startForkChoiceAt(checkpoint, Slot.GENESIS));
-        recoveredState.snapshot().ifPresent(this::restore);
-        replayHeaviest(recoveredState.headers());
+        storedState.snapshot().ifPresent(this::restore);
+        replayHeaviest(storedState.headers());
         if (chainComponents.spec().voting().isOn()
-                && !justifies(recoveredState.lastSigned().source())) {
-            replayBranchThatJustifies(recoveredState.lastSigned().source(), recoveredState.headers());
+                && !justifies(storedState.lastSigned().source())) {
+            replayBranchThatJustifies(storedState.lastSigned().source(), storedState.headers());
         }
     }
 

@@ -62,7 +62,7 @@ public final class Checkpoints {
     /** Height of the highest common ancestor of the best chain and this block; genesis if the block is unknown. */
     public Height sharedHeight(Hash block) {
         return tree.find(block)
-                .map(node -> applied.forkWith(node).header().height())
+                .map(node -> applied.commonAncestorWith(node).header().height())
                 .orElse(Height.GENESIS);
     }
 

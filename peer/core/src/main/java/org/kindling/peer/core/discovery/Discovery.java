@@ -230,10 +230,10 @@ public final class Discovery {
      *
      * @return whether to keep the link; probes and feelers are closed
      */
-    public boolean settled(Session session, long nowMillis, Outbox out) {
+    public boolean established(Session session, long nowMillis, Outbox out) {
         isDue = true;
         dials.endpoint(session.link()).ifPresent(dialFailures::forget);
-        if (dials.settled(session.link(), session.node(), nowMillis)) {
+        if (dials.established(session.link(), session.node(), nowMillis)) {
             return false;
         }
         if (trackerAudit.takeProbe(session.link())) {
@@ -242,12 +242,12 @@ public final class Discovery {
                     .ifPresent(contact -> book.answered(contact, session.remote(), nowMillis));
             return false;
         }
-        connectedPeers.settled(session);
+        connectedPeers.established(session);
         if (session.isOutbound()) {
             updateGroups(List.of(session.remote()));
         }
         book.met(session.node(), session.remote(), nowMillis);
-        exchange.settled(session, nowMillis, out);
+        exchange.established(session, nowMillis, out);
         return true;
     }
 
@@ -257,7 +257,7 @@ public final class Discovery {
         }
     }
 
-    /** A settled link was closed by either side. */
+    /** An established link was closed by either side. */
     public void lost(Session session, long nowMillis) {
         if (connectedPeers.lost(session, nowMillis)) {
             if (isPunching) {

@@ -169,7 +169,7 @@ public final class CompactBlocks {
             }
         }
         Request request = new Request(compact, from, transactions, missing, nowMillis + limits.compactTimeoutMillis());
-        if (!missing.isEmpty() && isFork(header)) {
+        if (!missing.isEmpty() && isOnSideBranch(header)) {
             fillFromRecent(request);
         }
         if (missing.isEmpty()) {
@@ -181,7 +181,7 @@ public final class CompactBlocks {
     }
 
     /** Whether the block does not follow the newest one, so that it may repeat transactions of recent ones. */
-    private boolean isFork(BlockHeader header) {
+    private boolean isOnSideBranch(BlockHeader header) {
         return !recent.isEmpty() && !recent.getFirst().id().equals(header.parent());
     }
 

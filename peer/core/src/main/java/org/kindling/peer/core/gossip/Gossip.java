@@ -69,8 +69,8 @@ public final class Gossip {
      * Adds a link and announces the waiting transactions, so that two reconnected partitions exchange what each has
      * missed.
      */
-    public void settled(LinkId link, List<Transaction> waiting, long nowMillis, Outbox out) {
-        mesh.settled(link, nowMillis, out);
+    public void established(LinkId link, List<Transaction> waiting, long nowMillis, Outbox out) {
+        mesh.established(link, nowMillis, out);
         announce(link, waiting.stream().map(Transaction::id).toList(), out);
     }
 

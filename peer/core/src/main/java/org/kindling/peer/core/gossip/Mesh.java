@@ -42,7 +42,7 @@ final class Mesh {
         this.random = random;
     }
 
-    void settled(LinkId link, long nowMillis, Outbox out) {
+    void established(LinkId link, long nowMillis, Outbox out) {
         GossipLink gossipLink = new GossipLink(link);
         links.put(link, gossipLink);
         if (members().size() < limits.meshTarget()) {

@@ -51,7 +51,7 @@ public final class DiscoveryRequestHandler {
     public void announceOwnRecord() {
         Message record = new Message.Peers(
                 List.of(ownRecord.current()), discovery.reachReport().reach());
-        sessions.settled().forEach(session -> out.send(session.link(), record));
+        sessions.established().forEach(session -> out.send(session.link(), record));
     }
 
     public Optional<Fault> spec(LinkId to, long nowMillis) {

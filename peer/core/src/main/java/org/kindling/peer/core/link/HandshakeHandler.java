@@ -80,7 +80,7 @@ public final class HandshakeHandler {
             links.sendGoodbye(event.link(), Fault.TEST_CALL, List.of());
             return;
         }
-        sessions.unsettledToReplace(event, isManual).ifPresent(silent -> links.close(silent, Fault.FULL, nowMillis));
+        sessions.handshakingToReplace(event, isManual).ifPresent(silent -> links.close(silent, Fault.FULL, nowMillis));
         Optional<Fault> refusal = sessions.connected(event, nowMillis, isManual);
         if (refusal.isPresent()) {
             links.sendGoodbye(event.link(), refusal.get(), List.of());
@@ -181,9 +181,9 @@ public final class HandshakeHandler {
                 .refusal(link, hello.tip())
                 .<HandshakeResult>map(HandshakeResult.Refused::new)
                 .orElseGet(() -> sessions.handshake(link, hello, nowMillis));
-        if (result instanceof HandshakeResult.Settled settled) {
-            established(settled.session(), nowMillis);
-            settled.displaced().forEach(displaced -> links.close(displaced.link(), displaced.reason(), nowMillis));
+        if (result instanceof HandshakeResult.Established established) {
+            established(established.session(), nowMillis);
+            established.displaced().forEach(displaced -> links.close(displaced.link(), displaced.reason(), nowMillis));
         } else if (result instanceof HandshakeResult.Refused refused) {
             links.penalise(link, refused.fault(), nowMillis);
             if (sessions.isKnown(link)) {
@@ -206,12 +206,12 @@ public final class HandshakeHandler {
                 session.node(),
                 session.direction(),
                 session.remote(),
-                sessions.settled().size()));
+                sessions.established().size()));
         records.check(Optional.of(link), discovery.source(session.remote()), List.of(session.record()), nowMillis);
         if (!session.isOutbound()) {
             cancelDialsTo(session.node());
         }
-        if (!discovery.settled(session, nowMillis, out)) {
+        if (!discovery.established(session, nowMillis, out)) {
             links.close(link, Fault.TEST_CALL, nowMillis);
             return;
         }

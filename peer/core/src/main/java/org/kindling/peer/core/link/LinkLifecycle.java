@@ -70,7 +70,7 @@ public final class LinkLifecycle {
     public void applied(Block block, long nowMillis) {
         members.applied(block, nowMillis);
         if (rules.applied(block)) {
-            sessions.settled().stream()
+            sessions.established().stream()
                     .filter(rules::turnsAway)
                     .toList()
                     .forEach(session -> turnAway(session, nowMillis));
@@ -193,8 +193,8 @@ public final class LinkLifecycle {
         session.ifPresent(closed -> {
             discovery.lost(closed, nowMillis);
             protocols.closed(closed);
-            out.report(
-                    new Fact.LinkClosed(closed.node(), end, sessions.settled().size()));
+            out.report(new Fact.LinkClosed(
+                    closed.node(), end, sessions.established().size()));
         });
         if (session.isEmpty()) {
             discovery.dialFailed(link, end, nowMillis);
@@ -213,7 +213,7 @@ public final class LinkLifecycle {
     /** Closes all links with a Goodbye, the last action of a peer. */
     public void leave(long nowMillis) {
         isLeaving = true;
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             close(session.link(), Fault.LEAVING, nowMillis);
         }
     }

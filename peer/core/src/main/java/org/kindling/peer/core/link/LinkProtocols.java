@@ -59,19 +59,19 @@ public final class LinkProtocols {
             if (traversal.origin(session).isPunched()) {
                 localAddress.punched(session);
             } else {
-                localAddress.settled(session);
+                localAddress.established(session);
             }
-            traversal.settled(session, nowMillis);
-            carriers.settled(link);
-            walletUrls.settled(link);
+            traversal.established(session, nowMillis);
+            carriers.established(link);
+            walletUrls.established(link);
             gossip.shortForms().offer(link, out);
-            gossip.settled(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
+            gossip.established(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
             finality.sendState(link, nowMillis, out);
-            rules.settled(link);
+            rules.established(link);
         } else if (finality.view().hasConflict()) {
             finality.sendCertificate(link, out);
         }
-        sync.settled(link, session.tip(), nowMillis, out);
+        sync.established(link, session.tip(), nowMillis, out);
     }
 
     /** Forgets a link, established or not. */

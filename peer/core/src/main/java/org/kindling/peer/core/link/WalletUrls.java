@@ -41,7 +41,7 @@ public final class WalletUrls {
         links.keySet().forEach(this::tell);
     }
 
-    void settled(LinkId link) {
+    void established(LinkId link) {
         links.putIfAbsent(link, Served.NOWHERE);
         tell(link);
     }

@@ -140,7 +140,10 @@ public final class Admission {
     }
 
     boolean hasMemberLink(Predicate<LinkId> matches) {
-        return sessions.settled().stream().map(Session::link).filter(matches).anyMatch(this::isProven);
+        return sessions.established().stream()
+                .map(Session::link)
+                .filter(matches)
+                .anyMatch(this::isProven);
     }
 
     private boolean maySend(LinkId link, Message message) {

@@ -69,7 +69,7 @@ public final class CarrierHandler {
         return !carrier.node().equals(carrier.validator());
     }
 
-    public void settled(LinkId link) {
+    public void established(LinkId link) {
         own.ifPresent(carrier -> {
             listeners.add(link);
             out.send(link, new Message.Carries(carrier, isSynced));

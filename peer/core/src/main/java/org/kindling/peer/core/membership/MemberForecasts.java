@@ -53,7 +53,7 @@ public final class MemberForecasts {
         Presence presence = presences.of(validator, nowMillis);
         boolean isNew = !chain.votesInBlocks().voters().before().contains(validator);
         return presence.isVoting()
-                || (isNew || ledger.isSettled()) && unfitness(presence).isEmpty();
+                || (isNew || ledger.isAllFinal()) && unfitness(presence).isEmpty();
     }
 
     private static Optional<Forecast.Objection> unfitness(Presence candidate) {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
-import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.peer.core.rules.Rest;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.sync.Sync;
@@ -34,7 +34,7 @@ public final class MemberLedger {
     private final Rest rest;
     private final Sync sync;
     private final ClockWatch clock;
-    private final StorageRecovery storage;
+    private final StorageRetry storage;
     private final OwnVotes ownVotes;
     private final MemberRules rules;
 
@@ -45,7 +45,7 @@ public final class MemberLedger {
             Rest rest,
             Sync sync,
             ClockWatch clock,
-            StorageRecovery storage,
+            StorageRetry storage,
             OwnVotes ownVotes) {
         this.ownVotes = ownVotes;
         this.spec = spec;
@@ -139,8 +139,8 @@ public final class MemberLedger {
         return chain.votesInBlocks().proposers().contains(key);
     }
 
-    boolean isSettled() {
-        return rest.isSettled();
+    boolean isAllFinal() {
+        return rest.isAllFinal();
     }
 
     Account account(Address address) {

@@ -60,7 +60,7 @@ public final class MemberPresence {
         Optional<Contact> known = discovery.book().find(node);
         boolean isVoting = spec.voting().isOn()
                 && participation.hasVotedLately(key, spec.slotAt(nowMillis))
-                && !(ledger.isSettled() && hasLeft(key, contact, known));
+                && !(ledger.isAllFinal() && hasLeft(key, contact, known));
         long seenMillis = contact == Presence.Contact.NOT_LINKED
                 ? Math.max(known.map(this::lastSeenMillis).orElse(0L), lastVoteMillis(key))
                 : nowMillis;

@@ -126,7 +126,7 @@ public final class TrackerSecret implements OfferGuard {
         return members;
     }
 
-    /** The votes of a removed validator are needed until its removal is settled. */
+    /** The votes of a removed validator are needed until its removal is complete. */
     private boolean counts(PublicKey key) {
         return chain.state().member(key).role().isPresent()
                 || chain.votesInBlocks().mayVote(key);

@@ -74,7 +74,7 @@ public final class LongStall {
         }
         boolean isLong = rest.active().rules().rests()
                 && spec.voting().stall() != Voting.Stall.LEAK
-                && !rest.isSettled()
+                && !rest.isAllFinal()
                 && !isWithin(
                         LONG_CHECKPOINTS,
                         chain.votesInBlocks()
@@ -107,7 +107,7 @@ public final class LongStall {
         return !isPaused
                 || isWithin(ACTIVE_CHECKPOINTS, moved)
                 || slot.value() % (BEAT_CHECKPOINTS * spec.voting().checkpointSlots()) == 0
-                || sessions.settled().stream()
+                || sessions.established().stream()
                         .anyMatch(link -> isWithin(ACTIVE_CHECKPOINTS, spec.slotAt(link.sinceMillis())));
     }
 

@@ -43,7 +43,7 @@ public final class Rest {
         this.hasOtherWork = hasOtherWork;
         this.active = ActiveRules.of(chain.state());
         this.nowMillis = nowMillis;
-        if (isSettled()) {
+        if (isAllFinal()) {
             noteQuiet();
         }
     }
@@ -55,7 +55,7 @@ public final class Rest {
             mempoolChanges = -1;
         }
         nowMillis = millis;
-        if (isSettled() && !hasWork()) {
+        if (isAllFinal() && !hasWork()) {
             noteQuiet();
         }
     }
@@ -75,17 +75,17 @@ public final class Rest {
     }
 
     /** Whether the head needs no further vote. */
-    public boolean isSettled() {
-        return active().isSettled(chain.votesInBlocks());
+    public boolean isAllFinal() {
+        return active().isAllFinal(chain.votesInBlocks());
     }
 
     public boolean isResting() {
-        return isSettled() && end().isAfter(spec.slotAt(nowMillis)) && !hasWork();
+        return isAllFinal() && end().isAfter(spec.slotAt(nowMillis)) && !hasWork();
     }
 
     /** Whether the network rests, or did so until the last two checkpoints, so that new votes are not due yet. */
     public boolean wasRestingLately() {
-        return isSettled()
+        return isAllFinal()
                 && spec.slotAt(nowMillis).value() - quiet.value()
                         <= 2L * spec.voting().checkpointSlots();
     }
@@ -105,7 +105,7 @@ public final class Rest {
      * several proposers would have the turn at once.
      */
     public Slot nextBlockSlot() {
-        if (!isSettled()) {
+        if (!isAllFinal()) {
             return Slot.GENESIS;
         }
         return isResting() ? end() : quiet.plus(1);

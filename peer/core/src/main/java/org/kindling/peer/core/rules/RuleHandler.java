@@ -237,7 +237,7 @@ public final class RuleHandler {
     // ------------------------------------------------------------------ links
 
     /** Sends a new link the proposals. */
-    public void settled(LinkId link) {
+    public void established(LinkId link) {
         review();
         current.stream()
                 .limit(deciders.publishesDecisions() ? SENT_MAX : 0)
@@ -319,7 +319,7 @@ public final class RuleHandler {
                     out.persist(List.of(new StoredEntry.Proposals(all))), new PendingOperation.Housekeeping());
         }
         if (nowMillis >= nextDeadline()) {
-            sessions.settled().forEach(session -> settled(session.link()));
+            sessions.established().forEach(session -> established(session.link()));
             hasNews = false;
             sentMillis = nowMillis;
         }
@@ -350,7 +350,7 @@ public final class RuleHandler {
                         .map(change -> new RuleStatus.Proposal(
                                 change, deciders.waitOf(change), deciders.unready(change), deciders.signals(change)))
                         .toList(),
-                sessions.settled().stream()
+                sessions.established().stream()
                         .filter(session -> KnownVersion.of(session.agent()) < setup.rulesVersionMax())
                         .map(Session::node)
                         .toList());

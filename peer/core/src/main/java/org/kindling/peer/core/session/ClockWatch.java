@@ -57,7 +57,7 @@ public final class ClockWatch {
 
     /** Whether the clock of any linked peer, inbound or outbound, agrees with the local one. */
     public boolean isConfirmedByAnyLink() {
-        return sessions.settled().stream()
+        return sessions.established().stream()
                 .anyMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax);
     }
 
@@ -67,9 +67,9 @@ public final class ClockWatch {
      */
     public boolean differsFrom(Predicate<Session> decides, long millis) {
         Predicate<Session> differs = session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) > millis;
-        List<Session> deciding = sessions.settled().stream().filter(decides).toList();
+        List<Session> deciding = sessions.established().stream().filter(decides).toList();
         return deciding.isEmpty()
-                ? sessions.settled().stream().anyMatch(differs)
+                ? sessions.established().stream().anyMatch(differs)
                 : deciding.stream().allMatch(differs);
     }
 
@@ -84,7 +84,7 @@ public final class ClockWatch {
     /** Handles a change of the local clock, or a suspended machine. */
     public void jumped(long byMillis, long nowMillis, Outbox out) {
         if (byMillis > 0) {
-            sessions.settled().forEach(session -> session.clockWasSetAhead(byMillis));
+            sessions.established().forEach(session -> session.clockWasSetAhead(byMillis));
         }
         update(nowMillis, out);
     }
@@ -94,14 +94,14 @@ public final class ClockWatch {
      * wrong clock before it signs for a slot that is hours ahead.
      */
     public void wake(long nowMillis, Outbox out) {
-        if (nowMillis >= nextUpdateMillis || sessions.settled().size() != linksCompared) {
+        if (nowMillis >= nextUpdateMillis || sessions.established().size() != linksCompared) {
             update(nowMillis, out);
         }
     }
 
     private void update(long nowMillis, Outbox out) {
         nextUpdateMillis = nowMillis + UPDATE_MILLIS;
-        linksCompared = sessions.settled().size();
+        linksCompared = sessions.established().size();
         time.follow();
         long offset = offsetMillis();
         boolean wasOff = isOff;
@@ -125,7 +125,7 @@ public final class ClockWatch {
     private List<Long> offsetsMillis() {
         List<Long> offsets = new ArrayList<>();
         offsets.add(0L);
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             if (session.isOutbound() || hasEverAnswered.test(session.node())) {
                 offsets.add(session.clockOffsetMillis() - time.remainingMillis());
             }

@@ -47,7 +47,7 @@ public final class CommonTime {
         long change = Math.max(-most, Math.min(most, remainingMillis()));
         if (change != 0) {
             correctionMillis += change;
-            sessions.settled().forEach(session -> session.clockWasSetAhead(change));
+            sessions.established().forEach(session -> session.clockWasSetAhead(change));
         }
         slewedMillis = remainingMillis() == 0 ? machineMillis : slewedMillis + most * SLEW;
         return machineMillis + correctionMillis;
@@ -71,7 +71,7 @@ public final class CommonTime {
 
     /** Aims at the median. Without other clocks the aim stays; a median that is too far away is not followed at all. */
     void follow() {
-        List<Long> all = sessions.settled().stream()
+        List<Long> all = sessions.established().stream()
                 .filter(session -> isOn && isOfMember.test(session.link()))
                 .map(Session::clockOffsetMillis)
                 .collect(Collectors.toCollection(ArrayList::new));

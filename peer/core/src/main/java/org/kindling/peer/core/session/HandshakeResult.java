@@ -10,8 +10,8 @@ public sealed interface HandshakeResult {
      *
      * @param displaced links to close in exchange: an older link to the same peer, or an evicted peer
      */
-    record Settled(Session session, List<ExpiredLink> displaced) implements HandshakeResult {
-        public Settled {
+    record Established(Session session, List<ExpiredLink> displaced) implements HandshakeResult {
+        public Established {
             displaced = List.copyOf(displaced);
         }
     }

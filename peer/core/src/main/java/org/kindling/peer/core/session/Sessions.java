@@ -47,10 +47,10 @@ public final class Sessions {
     private final Limits allLimits;
     private final Limits.Links limits;
     private final RandomGenerator random;
-    private final Map<LinkId, PendingHandshake> unsettled = new LinkedHashMap<>();
-    private final Map<LinkId, Session> settled = new LinkedHashMap<>();
+    private final Map<LinkId, PendingHandshake> handshaking = new LinkedHashMap<>();
+    private final Map<LinkId, Session> established = new LinkedHashMap<>();
     /** Cached copy of the values. Rationale: many components iterate over it at every step, and links rarely change. */
-    private List<Session> settledList = List.of();
+    private List<Session> establishedList = List.of();
 
     private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
     private final DiscouragedPeers discouragedPeers;
@@ -100,11 +100,13 @@ public final class Sessions {
         if (event.link().direction() == Direction.OUTBOUND && isConnectedOrDialled(node)) {
             return Optional.of(Fault.SECOND_LINK);
         }
-        if (!isManual && event.link().direction() == Direction.INBOUND && unsettledInbound() >= limits.unsettledMax()) {
+        if (!isManual
+                && event.link().direction() == Direction.INBOUND
+                && handshakingInbound() >= limits.unsettledMax()) {
             return Optional.of(Fault.FULL);
         }
         deadlineMillis = UNKNOWN;
-        unsettled.put(
+        handshaking.put(
                 event.link(),
                 new PendingHandshake(
                         event.link(),
@@ -120,7 +122,7 @@ public final class Sessions {
 
     private boolean isConnectedOrDialled(NodeId node) {
         return byNode.containsKey(node)
-                || unsettled.values().stream()
+                || handshaking.values().stream()
                         .anyMatch(link -> link.isOutbound() && link.node().equals(node));
     }
 
@@ -131,12 +133,14 @@ public final class Sessions {
      * <p>Rationale: an honest Hello follows the handshake at once. Refusing the newest link instead would let a few
      * silent ones lock out everyone for as long as a Hello may take.
      */
-    public Optional<LinkId> unsettledToReplace(Event.Connected event, boolean isManual) {
-        if (isManual || event.link().direction() == Direction.OUTBOUND || unsettledInbound() < limits.unsettledMax()) {
+    public Optional<LinkId> handshakingToReplace(Event.Connected event, boolean isManual) {
+        if (isManual
+                || event.link().direction() == Direction.OUTBOUND
+                || handshakingInbound() < limits.unsettledMax()) {
             return Optional.empty();
         }
         Map<String, List<LinkId>> groups = new LinkedHashMap<>();
-        unsettled.values().stream()
+        handshaking.values().stream()
                 .filter(link -> !link.isOutbound() && !link.isManual())
                 .forEach(link -> groups.computeIfAbsent(NetworkGroup.of(link.remote()), group -> new ArrayList<>())
                         .add(link.link()));
@@ -145,16 +149,16 @@ public final class Sessions {
                 .map(group -> group.get(0));
     }
 
-    private int unsettledInbound() {
+    private int handshakingInbound() {
         return (int)
-                unsettled.values().stream().filter(link -> !link.isOutbound()).count();
+                handshaking.values().stream().filter(link -> !link.isOutbound()).count();
     }
 
     /** Handles a received Hello. The caller checks the signature of its record afterwards. */
     public HandshakeResult handshake(LinkId link, Message.Hello hello, long nowMillis) {
-        PendingHandshake pending = unsettled.get(link);
+        PendingHandshake pending = handshaking.get(link);
         if (pending == null) {
-            return new HandshakeResult.Refused(settled.containsKey(link) ? Fault.OUT_OF_TURN : Fault.LEAVING);
+            return new HandshakeResult.Refused(established.containsKey(link) ? Fault.OUT_OF_TURN : Fault.LEAVING);
         }
         Optional<Fault> fault = faultOf(hello, pending);
         if (fault.isPresent()) {
@@ -175,7 +179,7 @@ public final class Sessions {
             }
             displaced.add(new ExpiredLink(evicted.get().link(), Fault.REPLACED));
         }
-        return settle(pending, hello, nowMillis, displaced);
+        return establish(pending, hello, nowMillis, displaced);
     }
 
     /**
@@ -208,15 +212,15 @@ public final class Sessions {
         return existing.isOutbound() == dialledByUs;
     }
 
-    private HandshakeResult settle(
+    private HandshakeResult establish(
             PendingHandshake pending, Message.Hello hello, long nowMillis, List<ExpiredLink> displaced) {
-        unsettled.remove(pending.link());
+        handshaking.remove(pending.link());
         Session session = new Session(pending, hello, nowMillis, nextPing(nowMillis));
         deadlineMillis = UNKNOWN;
-        settled.put(session.link(), session);
-        settledList = List.copyOf(settled.values());
+        established.put(session.link(), session);
+        establishedList = List.copyOf(established.values());
         byNode.put(session.node(), session);
-        return new HandshakeResult.Settled(session, displaced);
+        return new HandshakeResult.Established(session, displaced);
     }
 
     private long nextPing(long nowMillis) {
@@ -231,8 +235,8 @@ public final class Sessions {
 
     /** Whether a response of this size may be sent on this link; if so, it is counted. */
     public boolean allowsResponse(LinkId link, long answerBytes, long nowMillis) {
-        Session session = settled.get(link);
-        PendingHandshake pending = unsettled.get(link);
+        Session session = established.get(link);
+        PendingHandshake pending = handshaking.get(link);
         if (session != null) {
             return session.linkRateLimiter().allowsResponse(answerBytes, nowMillis);
         }
@@ -247,13 +251,13 @@ public final class Sessions {
      */
     public Optional<Fault> refusalOf(LinkId link, Message message, int sizeBytes, long nowMillis) {
         markAlive(link, nowMillis);
-        Session session = settled.get(link);
+        Session session = established.get(link);
         if (session != null) {
             return session.linkRateLimiter()
                     .refusal(message, sizeBytes, nowMillis)
                     .filter(fault -> fault != Fault.UNASKED || !session.isOwnRecord(message));
         }
-        PendingHandshake pending = unsettled.get(link);
+        PendingHandshake pending = handshaking.get(link);
         if (pending == null) {
             return Optional.of(Fault.LEAVING);
         }
@@ -287,11 +291,11 @@ public final class Sessions {
 
     /** Scores a fault and returns its consequence; a fault on an unknown link has none. */
     public Penalty penalise(LinkId link, Fault fault, long nowMillis) {
-        Session session = settled.get(link);
+        Session session = established.get(link);
         if (session != null) {
             return penaltyFor(session.node(), fault, scorePenalty(session, fault, nowMillis), nowMillis);
         }
-        PendingHandshake pending = unsettled.get(link);
+        PendingHandshake pending = handshaking.get(link);
         return pending == null ? Penalty.IGNORE : penaltyFor(pending.node(), fault, Penalty.CLOSE, nowMillis);
     }
 
@@ -327,11 +331,11 @@ public final class Sessions {
     /** All links, established or not, that match a ban. */
     public List<LinkId> matching(Ban ban) {
         List<LinkId> links = new ArrayList<>();
-        unsettled.values().stream()
+        handshaking.values().stream()
                 .filter(link ->
                         ban.isAgainst(Optional.of(link.node()), link.remote().host()))
                 .forEach(link -> links.add(link.link()));
-        settled.values().stream()
+        established.values().stream()
                 .filter(session -> ban.isAgainst(
                         Optional.of(session.node()), session.remote().host()))
                 .forEach(session -> links.add(session.link()));
@@ -340,10 +344,10 @@ public final class Sessions {
 
     public Optional<Session> closed(LinkId link) {
         deadlineMillis = UNKNOWN;
-        unsettled.remove(link);
-        Session session = settled.remove(link);
+        handshaking.remove(link);
+        Session session = established.remove(link);
         if (session != null) {
-            settledList = List.copyOf(settled.values());
+            establishedList = List.copyOf(established.values());
             byNode.remove(session.node(), session);
         }
         return Optional.ofNullable(session);
@@ -360,12 +364,12 @@ public final class Sessions {
         }
         deadlineMillis = UNKNOWN;
         List<ExpiredLink> expired = new ArrayList<>();
-        for (PendingHandshake link : unsettled.values()) {
+        for (PendingHandshake link : handshaking.values()) {
             if (nowMillis - link.sinceMillis() >= limits.handshakeMillis()) {
                 expired.add(new ExpiredLink(link.link(), Fault.HANDSHAKE_TIMEOUT));
             }
         }
-        for (Session session : settled.values()) {
+        for (Session session : established.values()) {
             if (nowMillis - session.lastSeenMillis() >= limits.deadMillis()) {
                 expired.add(new ExpiredLink(session.link(), Fault.SILENT));
             } else if (nowMillis >= session.nextPingAtMillis()) {
@@ -380,10 +384,10 @@ public final class Sessions {
     public long nextDeadline() {
         if (deadlineMillis == UNKNOWN) {
             deadlineMillis = Long.MAX_VALUE;
-            for (PendingHandshake link : unsettled.values()) {
+            for (PendingHandshake link : handshaking.values()) {
                 deadlineMillis = Math.min(deadlineMillis, link.sinceMillis() + limits.handshakeMillis());
             }
-            for (Session link : settled.values()) {
+            for (Session link : established.values()) {
                 long silentMillis = link.lastSeenMillis() + limits.deadMillis();
                 deadlineMillis = Math.min(deadlineMillis, Math.min(link.nextPingAtMillis(), silentMillis));
             }
@@ -393,23 +397,23 @@ public final class Sessions {
 
     /** Whether the link is open, established or not. */
     public boolean isKnown(LinkId link) {
-        return settled.containsKey(link) || unsettled.containsKey(link);
+        return established.containsKey(link) || handshaking.containsKey(link);
     }
 
     /** Observed address of an inbound link without Hello; empty for all others. */
     public Optional<Endpoint> pendingInbound(LinkId link) {
-        return Optional.ofNullable(unsettled.get(link))
+        return Optional.ofNullable(handshaking.get(link))
                 .filter(pending -> !pending.isOutbound())
                 .map(PendingHandshake::remote);
     }
 
     /** The proven key of a link without Hello. */
     public Optional<PublicKey> pendingKey(LinkId link) {
-        return Optional.ofNullable(unsettled.get(link)).map(PendingHandshake::key);
+        return Optional.ofNullable(handshaking.get(link)).map(PendingHandshake::key);
     }
 
     public Optional<Session> find(LinkId link) {
-        return Optional.ofNullable(settled.get(link));
+        return Optional.ofNullable(established.get(link));
     }
 
     public Optional<Session> find(NodeId node) {
@@ -417,8 +421,8 @@ public final class Sessions {
     }
 
     /** All established links, oldest first. */
-    public List<Session> settled() {
-        return settledList;
+    public List<Session> established() {
+        return establishedList;
     }
 
     public int inbound() {
@@ -426,12 +430,12 @@ public final class Sessions {
     }
 
     /** Nodes whose handshake is pending. */
-    public List<NodeId> unsettled() {
-        return unsettled.values().stream().map(PendingHandshake::node).toList();
+    public List<NodeId> handshaking() {
+        return handshaking.values().stream().map(PendingHandshake::node).toList();
     }
 
     private List<Session> inboundSessions() {
-        return settled.values().stream()
+        return established.values().stream()
                 .filter(session -> !session.isOutbound())
                 .toList();
     }

@@ -97,9 +97,9 @@ public final class Backfill {
     /** The requests of the main sync were for the history, so it begins anew. */
     void start(Checkpoint base, long nowMillis) {
         run = new Run(base, nowMillis);
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             mainSync.lost(session.link());
-            mainSync.settled(session.link(), session.tip(), nowMillis, out);
+            mainSync.established(session.link(), session.tip(), nowMillis, out);
         }
     }
 
@@ -182,9 +182,9 @@ public final class Backfill {
                 running.sync.lost(link);
             }
         }
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             if (!end.height().isAbove(session.tip().height()) && running.asked.add(session.link())) {
-                running.sync.settled(session.link(), end, nowMillis, out);
+                running.sync.established(session.link(), end, nowMillis, out);
             }
         }
     }

@@ -98,7 +98,7 @@ public final class SnapshotJoin {
     }
 
     private void ask(long nowMillis) {
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             Ask earlier = asks.get(session.link());
             if (isFar(session.tip().height())
                     && (earlier == null || nowMillis >= earlier.againMillis())
@@ -193,7 +193,7 @@ public final class SnapshotJoin {
             chain.jumpTo(base.get()).ifPresent(jump -> start(base.get(), running.checkpoint(), jump, nowMillis));
             return;
         }
-        List<LinkId> links = sessions.settled().stream()
+        List<LinkId> links = sessions.established().stream()
                 .filter(this::hasSnapshots)
                 .map(Session::link)
                 .toList();

@@ -72,7 +72,7 @@ public final class Sync {
         this.bestWork = chain.bestHeader().work();
     }
 
-    public void settled(LinkId link, ChainTip tip, long nowMillis, Outbox out) {
+    public void established(LinkId link, ChainTip tip, long nowMillis, Outbox out) {
         SyncPeer syncPeer = new SyncPeer(link, tip, limits);
         peers.put(link, syncPeer);
         isSelectionStale = true;

@@ -9,22 +9,22 @@ import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
-import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Transaction;
 
-/** Follows own transactions until they are settled or dropped, and announces the waiting ones again. */
+/** Follows own transactions until they are final or dropped, and announces the waiting ones again. */
 public final class OwnTransactionTracker {
     private static final long REMIND_MILLIS = 10_000;
     /** Least time between two writes of the list of dropped transactions. */
     private static final long SAVE_DROPPED_MILLIS = 1_000;
 
     private final OwnTransactions own;
-    private final Settlement settlement;
+    private final FinalHeight finalHeight;
     private final Chain chain;
     private final Mempool mempool;
     private final Gossip gossip;
-    private final StorageRecovery storage;
+    private final StorageRetry storage;
     private final PendingOperations operations;
     private final Outbox out;
 
@@ -35,16 +35,16 @@ public final class OwnTransactionTracker {
 
     public OwnTransactionTracker(
             OwnTransactions own,
-            Settlement settlement,
+            FinalHeight finalHeight,
             Chain chain,
             Mempool mempool,
             Gossip gossip,
-            StorageRecovery storage,
+            StorageRetry storage,
             PendingOperations operations,
             Outbox out,
             long nowMillis) {
         this.own = own;
-        this.settlement = settlement;
+        this.finalHeight = finalHeight;
         this.chain = chain;
         this.mempool = mempool;
         this.gossip = gossip;
@@ -75,10 +75,10 @@ public final class OwnTransactionTracker {
                 gossip.forgetRemoved(removed.id());
             }
         }
-        Checkpoint checkpoint = settlement.lastFinal();
+        Checkpoint checkpoint = finalHeight.lastFinal();
         if (isChanged || !checkpoint.equals(lastFinal)) {
             lastFinal = checkpoint;
-            own.settle(settlement.height(), settlement.forgottenHeight(), out);
+            own.forgetFinal(finalHeight.height(), finalHeight.forgottenHeight(), out);
         }
         if (isSaveDue() && nowMillis >= nextSaveMillis) {
             nextSaveMillis = nowMillis + SAVE_DROPPED_MILLIS;

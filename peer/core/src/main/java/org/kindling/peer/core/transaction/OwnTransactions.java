@@ -41,9 +41,9 @@ import org.kindling.protocol.message.Message;
  */
 public final class OwnTransactions {
     /** Upper bounds for transactions that are neither final nor dropped; beyond them submissions are refused. */
-    private static final int UNSETTLED_MAX = 300_000;
+    private static final int UNFINAL_MAX = 300_000;
 
-    private static final long UNSETTLED_BYTES_MAX = 128L << 20;
+    private static final long UNFINAL_BYTES_MAX = 128L << 20;
 
     /** What may end an outage of finality exceeds these bounds by up to this part. */
     private static final int RESERVED_SHARE = 8;
@@ -123,8 +123,8 @@ public final class OwnTransactions {
     boolean hasRoom(boolean isVoting, boolean mayEndOutage) {
         int count = waiting.size() + (isVoting ? included.count() : 0);
         long bytes = waitingBytes + (isVoting ? included.bytes() : 0);
-        return count < UNSETTLED_MAX + (mayEndOutage ? UNSETTLED_MAX / RESERVED_SHARE : 0)
-                && bytes < UNSETTLED_BYTES_MAX + (mayEndOutage ? UNSETTLED_BYTES_MAX / RESERVED_SHARE : 0);
+        return count < UNFINAL_MAX + (mayEndOutage ? UNFINAL_MAX / RESERVED_SHARE : 0)
+                && bytes < UNFINAL_BYTES_MAX + (mayEndOutage ? UNFINAL_BYTES_MAX / RESERVED_SHARE : 0);
     }
 
     /** Adds a transaction that the mempool has. */
@@ -254,13 +254,13 @@ public final class OwnTransactions {
     /**
      * Drops what is void for good.
      *
-     * @param settled height up to which the best chain counts as final
+     * @param finalHeight height up to which the best chain counts as final
      * @param forgotten height up to which included transactions need not be followed
      */
-    void settle(long settled, long forgotten, Outbox out) {
+    void forgetFinal(long finalHeight, long forgotten, Outbox out) {
         included.forgetUpTo(forgotten);
         held.values().stream()
-                .filter(hold -> hold.voidHeight() <= settled)
+                .filter(hold -> hold.voidHeight() <= finalHeight)
                 .toList()
                 .forEach(hold -> drop(hold.transaction(), hold.fault(), out));
     }

@@ -18,7 +18,7 @@ import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.mempool.Origin;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
-import org.kindling.peer.core.operation.StorageRecovery;
+import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.peer.core.validation.CheckTransactions;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.core.validation.VerifiedTransaction;
@@ -42,7 +42,7 @@ public final class SubmissionHandler {
     private final OwnTransactions own;
     private final Gossip gossip;
     private final Backpressure backpressure;
-    private final StorageRecovery storage;
+    private final StorageRetry storage;
     private final PendingOperations operations;
     private final Outbox out;
     /** Submissions that wait for the check of earlier ones. */
@@ -59,7 +59,7 @@ public final class SubmissionHandler {
             OwnTransactions own,
             Gossip gossip,
             Backpressure backpressure,
-            StorageRecovery storage,
+            StorageRetry storage,
             PendingOperations operations,
             Outbox out) {
         this.spec = spec;

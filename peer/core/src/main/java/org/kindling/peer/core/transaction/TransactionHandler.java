@@ -8,7 +8,7 @@ import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.step.Outbox;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.mempool.Mempool;
@@ -61,10 +61,10 @@ public final class TransactionHandler {
     }
 
     /** Continues to follow the acknowledged submissions of earlier runs. */
-    public void restore(RecoveredState recoveredState) {
+    public void restore(StoredState storedState) {
 
-        own.restoreDropped(recoveredState.dropped());
-        recovered(recoveredState.ownTransactions().stream()
+        own.restoreDropped(storedState.dropped());
+        recovered(storedState.ownTransactions().stream()
                 .filter(transaction -> own.dropped(transaction.id()).isEmpty())
                 .toList());
     }

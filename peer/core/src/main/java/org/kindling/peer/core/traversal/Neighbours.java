@@ -34,7 +34,7 @@ final class Neighbours {
         static final Request NONE = new Request(false, false, 0);
     }
 
-    void settled(Neighbour neighbour, long nowMillis, Outbox out) {
+    void established(Neighbour neighbour, long nowMillis, Outbox out) {
         links.put(neighbour.session().link(), neighbour);
         tell(neighbour, out);
         changed(nowMillis);

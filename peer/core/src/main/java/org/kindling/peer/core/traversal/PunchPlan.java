@@ -58,7 +58,7 @@ final class PunchPlan {
     }
 
     void offer(boolean isIsolated, long nowMillis, Outbox out) {
-        int missing = outboundWanted - (sessions.settled().size() - sessions.inbound());
+        int missing = outboundWanted - (sessions.established().size() - sessions.inbound());
         int room = Math.min(missing, STARTED_AT_ONCE_MAX) - exchange.started() - punches.dials();
         if (room <= 0) {
             return;
@@ -103,7 +103,7 @@ final class PunchPlan {
     boolean isFree(NodeId node, long nowMillis) {
         return !node.equals(self)
                 && sessions.find(node).isEmpty()
-                && !sessions.unsettled().contains(node)
+                && !sessions.handshaking().contains(node)
                 && !punches.isRunning(node)
                 && !punches.needsQuiet(node, nowMillis)
                 && !sessions.isDiscouraged(node, nowMillis)

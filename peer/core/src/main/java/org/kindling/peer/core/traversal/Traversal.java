@@ -149,7 +149,7 @@ public final class Traversal {
     }
 
     /** The handshake with a member has completed. */
-    public void settled(Session session, long nowMillis) {
+    public void established(Session session, long nowMillis) {
         if (ofUnknownCallers.remove(session.link())) {
             own.accepted(session.record(), session.remote(), nowMillis);
         }
@@ -158,7 +158,7 @@ public final class Traversal {
             own.punched(neighbour);
         }
         exchange.cancel(session.node());
-        neighbours.settled(neighbour, nowMillis, out);
+        neighbours.established(neighbour, nowMillis, out);
         review(nowMillis);
     }
 

@@ -173,7 +173,7 @@ public final class CertificateHandler {
      * survived a partition exchange no new Hello.
      */
     private void broadcast(Certificate theirs) {
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             finality.sendCertificate(session.link(), out);
             out.send(session.link(), new Message.Final(theirs));
         }
@@ -196,7 +196,7 @@ public final class CertificateHandler {
      * on which this validator cannot vote.
      */
     public void announce() {
-        sessions.settled().forEach(session -> finality.sendCertificate(session.link(), out));
+        sessions.established().forEach(session -> finality.sendCertificate(session.link(), out));
     }
 
     /**

@@ -11,8 +11,8 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -77,8 +77,8 @@ public final class Finality {
     /** Proofs of guilt by validator, possibly not in any block yet. */
     private final Map<PublicKey, TwoVotes> guilt = new TreeMap<>();
 
-    public Finality(NetworkSpec spec, Chain chain, RecoveredState recoveredState, PendingOperations pendingOperations) {
-        Optional<LastFinal> saved = recoveredState.lastFinal();
+    public Finality(NetworkSpec spec, Chain chain, StoredState storedState, PendingOperations pendingOperations) {
+        Optional<LastFinal> saved = storedState.lastFinal();
         this.spec = spec;
         this.chain = chain;
         this.rules = VotingRules.of(spec);
@@ -95,7 +95,7 @@ public final class Finality {
                         : Optional.empty())
                 .orElse(null);
         proof.ifPresent(book::learn);
-        recoveredState.certificates().stream()
+        storedState.certificates().stream()
                 .filter(old -> old.content().target().slot().isAfter(justified.slot()))
                 .forEach(book::learn);
         if (spec.voting().isOn()) {

@@ -194,7 +194,7 @@ public final class OwnVotes {
     }
 
     public long nextDeadline() {
-        return isVoting() && !rest.isSettled() ? dueMillis() : Long.MAX_VALUE;
+        return isVoting() && !rest.isAllFinal() ? dueMillis() : Long.MAX_VALUE;
     }
 
     /**
@@ -217,7 +217,7 @@ public final class OwnVotes {
     public void wake(long nowMillis, boolean isReady) {
         Slot slot = spec.slotAt(nowMillis);
         updateHistory(nowMillis);
-        if (rest.isSettled() || !isVoting()) {
+        if (rest.isAllFinal() || !isVoting()) {
             if (slot.isAfter(next) && clock.isDisputed()) {
                 clock.compare();
             }

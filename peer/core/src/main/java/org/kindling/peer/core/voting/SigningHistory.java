@@ -4,8 +4,8 @@ import java.util.List;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.RecoveredState;
-import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
+import org.kindling.peer.boundary.storage.StoredState;
+import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.session.Sessions;
@@ -48,7 +48,7 @@ public final class SigningHistory {
     /** Time after the creation of a network in which its founding validators are expected to start. */
     public static final long FOUNDING_MILLIS = 7 * 86_400_000L;
 
-    private static final int SETTLED_CHECKPOINTS = 8;
+    private static final int CALM_CHECKPOINTS = 8;
     /** As long as the guard listens after a start, so that votes of a second machine with the key arrive. */
     private static final int LISTENING_CHECKPOINTS = 2;
     /** Time for the first link, if the operator has confirmed that signatures are lost. */
@@ -74,7 +74,7 @@ public final class SigningHistory {
 
     public SigningHistory(
             PeerSetup setup,
-            RecoveredState recovered,
+            StoredState recovered,
             Chain chain,
             Finality finality,
             Sync sync,
@@ -156,9 +156,9 @@ public final class SigningHistory {
         if (witnessed.equals(Slot.GENESIS) && isWitnessed()) {
             witnessed = now;
         }
-        isComplete = isSettled(now) && !lacksSource(known)
-                || isUnused(known) && hasPassed(SETTLED_CHECKPOINTS, calm, now)
-                || signatures == Signatures.ABANDONED && hasPassed(SETTLED_CHECKPOINTS, calm, now);
+        isComplete = hasListenedEnough(now) && !lacksSource(known)
+                || isUnused(known) && hasPassed(CALM_CHECKPOINTS, calm, now)
+                || signatures == Signatures.ABANDONED && hasPassed(CALM_CHECKPOINTS, calm, now);
         return isComplete;
     }
 
@@ -177,7 +177,7 @@ public final class SigningHistory {
     /** Whether a peer with later blocks may still be found. */
     private boolean isFirstLinkPending(long nowMillis) {
         return signatures == Signatures.ABANDONED
-                && sessions.settled().isEmpty()
+                && sessions.established().isEmpty()
                 && (arePeersNamed() || nowMillis < startMillis + FIRST_LINK_MILLIS);
     }
 
@@ -186,7 +186,7 @@ public final class SigningHistory {
     }
 
     private boolean needsLink() {
-        return sessions.settled().isEmpty()
+        return sessions.established().isEmpty()
                 && (signatures == Signatures.ABANDONED ? arePeersNamed() : !isSupermajorityAlone());
     }
 
@@ -207,9 +207,9 @@ public final class SigningHistory {
                 .isPresent();
     }
 
-    private boolean isSettled(Slot now) {
+    private boolean hasListenedEnough(Slot now) {
         Slot justified = chain.votesInBlocks().justified().slot();
-        int checkpoints = justified.isAfter(lastPossible()) ? LISTENING_CHECKPOINTS : SETTLED_CHECKPOINTS;
+        int checkpoints = justified.isAfter(lastPossible()) ? LISTENING_CHECKPOINTS : CALM_CHECKPOINTS;
         return !witnessed.equals(Slot.GENESIS) && hasPassed(checkpoints, witnessed, now);
     }
 

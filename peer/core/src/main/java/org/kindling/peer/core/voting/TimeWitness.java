@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
+import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.rules.Rest;
@@ -96,7 +96,7 @@ public final class TimeWitness {
     /** A transaction may have been signed with the same wrong clock, so any other clock outweighs it. */
     private boolean isWitnessed() {
         // The clock of an older link was compared before the gap.
-        List<Session> links = sessions.settled().stream()
+        List<Session> links = sessions.established().stream()
                 .filter(link -> link.sinceMillis() > trustedMillis)
                 .toList();
         if (!links.isEmpty()) {
@@ -148,7 +148,7 @@ public final class TimeWitness {
     public boolean isInDoubt() {
         return isMissing
                 || isRefusedByTracker
-                || sessions.settled().stream().anyMatch(link -> Math.abs(link.clockOffsetMillis()) > DOUBT_MILLIS);
+                || sessions.established().stream().anyMatch(link -> Math.abs(link.clockOffsetMillis()) > DOUBT_MILLIS);
     }
 
     public void confirm(Instruction.ConfirmTime word, long nowMillis) {

@@ -12,15 +12,15 @@ import org.kindling.protocol.ledger.NetworkSpec;
 /**
  * Progress of validators that have withdrawn their stake.
  *
- * <p>A change of stakes takes effect when its block is final, and is settled when a later block is final by the votes
+ * <p>A change of stakes takes effect when its block is final, and is complete when a later block is final by the votes
  * of both the old and the new validators. An exit is complete when a block is final in whose state the validator has no
  * vote. Rationale: from then on no other branch can require its vote.
  */
 public final class ValidatorExits {
-    /** Usual number of checkpoints until a change takes effect, until it is settled, and until that is final. */
+    /** Usual number of checkpoints until a change takes effect, until it is complete, and until that is final. */
     private static final int CHECKPOINTS_TO_ACT = 3;
 
-    private static final int CHECKPOINTS_TO_SETTLE = 3;
+    private static final int CHECKPOINTS_TO_COMPLETE = 3;
     private static final int CHECKPOINTS_TO_BE_FINAL = 2;
 
     private final Chain chain;
@@ -76,7 +76,7 @@ public final class ValidatorExits {
             return CHECKPOINTS_TO_BE_FINAL;
         }
         boolean hasActed = !head.proposers().contains(validator);
-        return CHECKPOINTS_TO_BE_FINAL + CHECKPOINTS_TO_SETTLE + (hasActed ? 0 : CHECKPOINTS_TO_ACT);
+        return CHECKPOINTS_TO_BE_FINAL + CHECKPOINTS_TO_COMPLETE + (hasActed ? 0 : CHECKPOINTS_TO_ACT);
     }
 
     private long millis(int checkpoints) {

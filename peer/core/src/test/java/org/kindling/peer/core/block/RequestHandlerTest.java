@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.storage.Archive;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.Bytes;
@@ -131,8 +131,8 @@ class RequestHandlerTest {
         }
     }
 
-    private static RecoveredState onDisk(List<Block> blocks) {
-        return new RecoveredState(
+    private static StoredState onDisk(List<Block> blocks) {
+        return new StoredState(
                 blocks.stream().map(Block::header).toList(),
                 Optional.empty(),
                 List.of(),

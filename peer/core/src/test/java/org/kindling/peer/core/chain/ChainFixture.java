@@ -19,9 +19,9 @@ import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.body.MemoryFrozenChain;
 import org.kindling.protocol.crypto.Hash;
@@ -70,7 +70,7 @@ public final class ChainFixture {
     public ChainFixture(NetworkSpec spec, Limits limits) {
         this.spec = spec;
         this.limits = limits;
-        this.chain = new Chain(spec, limits, archive, RecoveredState.nothing());
+        this.chain = new Chain(spec, limits, archive, StoredState.nothing());
     }
 
     /** Small limits, so that tests reach them. */
@@ -206,8 +206,7 @@ public final class ChainFixture {
                 spec,
                 limits,
                 next.archive,
-                new RecoveredState(
-                        headers, snapshot, List.of(), SavedAddressBook.nothing(), 0, LastSigned.NOTHING, last));
+                new StoredState(headers, snapshot, List.of(), SavedAddressBook.nothing(), 0, LastSigned.NOTHING, last));
         return next;
     }
 

@@ -38,7 +38,7 @@ final class ChainRestoreTest {
         }
         for (Block block : run.subList(0, 45)) {
             original.take(block);
-            Optional<Snapshot> due = original.chain().snapshotDue();
+            Optional<Snapshot> due = original.chain().stateFileDue();
             snapshot = due.isPresent() ? due : snapshot;
         }
         original.take(ledger.run(run.get(44), address(BOB), 3));
@@ -73,13 +73,13 @@ final class ChainRestoreTest {
     void aPeerThatStopsSavesAStateNearTheHeadIfThereIsMuchToApply() {
         ChainFixture busy = withSnapshotsEvery(300);
         busy.take(run.subList(0, 29));
-        assertThat(busy.chain().snapshotDueAtStop()).isEmpty();
+        assertThat(busy.chain().stateFileDueAtStop()).isEmpty();
 
         busy.take(run.subList(29, 31));
 
-        Snapshot last = busy.chain().snapshotDueAtStop().orElseThrow();
+        Snapshot last = busy.chain().stateFileDueAtStop().orElseThrow();
         assertThat(last.height()).isEqualTo(Height.of(23));
-        assertThat(busy.chain().snapshotDueAtStop()).isEmpty();
+        assertThat(busy.chain().stateFileDueAtStop()).isEmpty();
         assertThat(busy.restarted(Optional.of(last)).chain().head())
                 .isEqualTo(busy.chain().head());
     }
@@ -97,7 +97,7 @@ final class ChainRestoreTest {
         for (Block block : run.subList(0, blocks)) {
             chain.take(block);
             chain.chain()
-                    .snapshotDue()
+                    .stateFileDue()
                     .ifPresent(due -> heights.add(due.height().value()));
         }
         return heights;

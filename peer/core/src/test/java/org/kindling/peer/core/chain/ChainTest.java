@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.RetainedMemory;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.Verdict;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.consensus.pow.WorkNetwork;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -383,8 +383,7 @@ final class ChainTest {
         Limits.Chain standard = Limits.standard().chain();
 
         long bytes = RetainedMemory.bytes(() -> {
-            Chain held =
-                    new Chain(BlockFixture.SPEC, Limits.standard(), id -> Optional.empty(), RecoveredState.nothing());
+            Chain held = new Chain(BlockFixture.SPEC, Limits.standard(), id -> Optional.empty(), StoredState.nothing());
             headers.forEach(header -> held.offerHeader(decoded(header), ChainFixture.NOW));
             assertThat(held.bestHeader().height()).isEqualTo(Height.of(sample));
             return held;

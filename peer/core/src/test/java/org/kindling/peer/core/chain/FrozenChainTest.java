@@ -36,7 +36,7 @@ final class FrozenChainTest {
     void grow() {
         for (Block block : OURS) {
             peer.take(block);
-            Optional<Snapshot> due = chain.snapshotDue();
+            Optional<Snapshot> due = chain.stateFileDue();
             snapshot = due.isPresent() ? due : snapshot;
         }
         assertThat(peer.freeze()).isEqualTo(FROZEN);

@@ -32,7 +32,7 @@ final class StakeChainRestoreTest {
         Optional<Snapshot> snapshot = Optional.empty();
         for (int i = 0; i < 45; i++) {
             ours.grow(ALL);
-            Optional<Snapshot> due = ours.chain().snapshotDue();
+            Optional<Snapshot> due = ours.chain().stateFileDue();
             snapshot = due.isPresent() ? due : snapshot;
         }
         ours.peer().disk().remove(ours.blocks().get(3).id());
@@ -68,7 +68,7 @@ final class StakeChainRestoreTest {
         Optional<Snapshot> snapshot = Optional.empty();
         while (snapshot.isEmpty()) {
             ours.grow(ALL);
-            snapshot = ours.chain().snapshotDue();
+            snapshot = ours.chain().stateFileDue();
         }
         return snapshot.get();
     }

@@ -50,7 +50,7 @@ final class ValidatorHistoryTest {
     private static final List<KeyPair> KEYS = StakeChainFixture.keys(4);
     private static final KeyPair FOUNDER = BlockFixture.key("founder");
     private static final KeyPair INVITED = BlockFixture.key("invited");
-    private static final int SETTLING_BLOCKS = 9;
+    private static final int COMPLETING_BLOCKS = 9;
     private static final int STALL_SLOTS = 8;
 
     @Test
@@ -58,9 +58,9 @@ final class ValidatorHistoryTest {
         Club club = new Club(1);
 
         club.appoint(1);
-        club.grow(SETTLING_BLOCKS);
+        club.grow(COMPLETING_BLOCKS);
         club.change(1, MemberRole.MEMBER);
-        club.grow(SETTLING_BLOCKS);
+        club.grow(COMPLETING_BLOCKS);
 
         assertThat(club.votes().voters().root())
                 .isEqualTo(Trust.inFounders(club.charter).electorate());
@@ -82,7 +82,7 @@ final class ValidatorHistoryTest {
     })
     void clientsFollowAnExclusionDuringAChange(int founders, boolean leaves, boolean enters, String lost) {
         int recovered = 0;
-        for (int blocks = 0; blocks < SETTLING_BLOCKS - 2; blocks++) {
+        for (int blocks = 0; blocks < COMPLETING_BLOCKS - 2; blocks++) {
             Club club = new Club(founders);
             if (enters) {
                 club.appoint(3);
@@ -95,9 +95,9 @@ final class ValidatorHistoryTest {
             List<KeyPair> absent =
                     lost.chars().mapToObj(digit -> KEYS.get(digit - '0')).toList();
             club.running.removeAll(absent);
-            club.grow(SETTLING_BLOCKS);
+            club.grow(COMPLETING_BLOCKS);
             absent.forEach(club::exclude);
-            club.grow(SETTLING_BLOCKS);
+            club.grow(COMPLETING_BLOCKS);
 
             club.assertAllFollow("lost after " + blocks + " blocks");
             recovered += club.stepsFor(Slot.GENESIS, true).stream().anyMatch(ValidatorStep.Recovered.class::isInstance)
@@ -113,7 +113,7 @@ final class ValidatorHistoryTest {
         club.running.remove(0);
         club.grow(2);
         club.exclude(KEYS.get(0));
-        club.grow(SETTLING_BLOCKS);
+        club.grow(COMPLETING_BLOCKS);
 
         assertThat(club.stepsFor(Slot.GENESIS, false))
                 .last()

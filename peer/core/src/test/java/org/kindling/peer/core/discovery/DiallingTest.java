@@ -202,14 +202,14 @@ class DiallingTest {
         DiscoveryFixture fixture = peerWith(150);
         Map<Endpoint, RemotePeer> peersByEndpoint = peersByEndpoint(150);
         List<Session> sessions = answerAllDials(fixture, peersByEndpoint);
-        int before = fixture.sessions.settled().size();
+        int before = fixture.sessions.established().size();
         fixture.now += 60_000;
         fixture.wake();
 
         sessions.subList(0, 8).forEach(fixture::lose);
         answerAllDials(fixture, peersByEndpoint);
 
-        assertThat(fixture.sessions.settled()).hasSize(before);
+        assertThat(fixture.sessions.established()).hasSize(before);
     }
 
     @Test
@@ -432,7 +432,7 @@ class DiallingTest {
         for (long seed : new long[] {1, 1, 2}) {
             DiscoveryFixture fixture = new DiscoveryFixture(seed, List.of(), remembered(peers(100)));
             answerAllDials(fixture, peersByEndpoint(100));
-            runs.add(fixture.sessions.settled().stream().map(Session::node).toList());
+            runs.add(fixture.sessions.established().stream().map(Session::node).toList());
         }
 
         assertThat(runs.get(1)).isEqualTo(runs.get(0));
@@ -449,7 +449,7 @@ class DiallingTest {
         for (int i = 251; i <= 260; i++) {
             fixture.discovery.learned(List.of(peer(i).record()), "source", fixture.now);
         }
-        int links = fixture.sessions.settled().size();
+        int links = fixture.sessions.established().size();
         long end = fixture.now + 15 * 60_000;
         int feelers = 0;
 
@@ -465,7 +465,7 @@ class DiallingTest {
                 .hasSize(feelers)
                 .extracting(Session::node)
                 .doesNotHaveDuplicates();
-        assertThat(fixture.sessions.settled()).hasSize(links);
+        assertThat(fixture.sessions.established()).hasSize(links);
         assertThat(fixture.discovery.book().tried()).isEqualTo(tried + feelers);
     }
 

@@ -79,7 +79,7 @@ public final class DiscoveryFixture {
 
     public final Sessions sessions;
     public final Discovery discovery;
-    /** Sessions that were closed as soon as they settled. */
+    /** Sessions that were closed as soon as they were established. */
     final List<Session> closedFeelers = new ArrayList<>();
 
     /** Links that discovery wanted closed. */
@@ -238,18 +238,18 @@ public final class DiscoveryFixture {
     /** This peer answers the dial and completes the handshake. */
     public Session answer(Action.Dial dial, RemotePeer peer) {
         discovery.connected(dial.link(), peer.node(), now);
-        return settle(dial.link(), peer);
+        return establish(dial.link(), peer);
     }
 
     public Session connectInbound(RemotePeer peer) {
-        return settle(RemotePeer.inbound(++nextInbound), peer);
+        return establish(RemotePeer.inbound(++nextInbound), peer);
     }
 
-    private Session settle(LinkId link, RemotePeer peer) {
+    private Session establish(LinkId link, RemotePeer peer) {
         assertThat(sessions.connected(peer.on(link), now, false)).isEmpty();
         HandshakeResult handshakeResult = sessions.handshake(link, peer.hello(), now);
-        Session session = ((HandshakeResult.Settled) handshakeResult).session();
-        if (!discovery.settled(session, now, out)) {
+        Session session = ((HandshakeResult.Established) handshakeResult).session();
+        if (!discovery.established(session, now, out)) {
             closedFeelers.add(session);
             sessions.closed(session.link());
             discovery.lost(session, now);

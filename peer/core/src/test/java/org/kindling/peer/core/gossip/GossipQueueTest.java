@@ -41,7 +41,7 @@ final class GossipQueueTest {
 
     private void publishTo(LinkId... links) {
         for (LinkId link : links) {
-            gossip.settled(link, List.of(), NOW, out);
+            gossip.established(link, List.of(), NOW, out);
         }
         PAYMENTS.forEach(payment -> waiting.put(payment.id(), payment));
         gossip.publish(PAYMENTS, NOW, out);

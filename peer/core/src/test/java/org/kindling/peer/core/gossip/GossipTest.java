@@ -37,7 +37,7 @@ class GossipTest {
         List<LinkId> links = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             links.add(link(i));
-            gossip.settled(link(i), List.of(), NOW, out);
+            gossip.established(link(i), List.of(), NOW, out);
         }
         out.drain();
         return links;
@@ -235,7 +235,7 @@ class GossipTest {
 
     @Test
     void longAnnouncementsAreSplitIntoSeveralMessages() {
-        gossip.settled(link(0), List.of(), NOW, out);
+        gossip.established(link(0), List.of(), NOW, out);
         List<Hash> many = new ArrayList<>();
         for (int message = 0; message < 3; message++) {
             many.addAll(unknownIds(message));
@@ -292,7 +292,7 @@ class GossipTest {
                 .mapToObj(number -> new LinkId(Direction.INBOUND, number))
                 .toList();
         LinkId first = inbound.get(0);
-        inbound.forEach(link -> gossip.settled(link, List.of(), NOW, out));
+        inbound.forEach(link -> gossip.established(link, List.of(), NOW, out));
         gossip.onPrune(first, new Message.Prune(0, List.of()), NOW);
         inbound.subList(1, inbound.size()).forEach(link -> gossip.onGraft(link, NOW, out));
         assertThat(inbound).filteredOn(gossip::isInMesh).isEqualTo(inbound.subList(1, LIMITS.meshMax() + 1));
@@ -360,7 +360,7 @@ class GossipTest {
 
     @Test
     void waitingTransactionsAreAnnouncedToANewLink() {
-        gossip.settled(link(0), List.of(payment), NOW, out);
+        gossip.established(link(0), List.of(payment), NOW, out);
 
         assertThat(receiversOf(Message.IHave.class)).containsExactly(link(0));
     }

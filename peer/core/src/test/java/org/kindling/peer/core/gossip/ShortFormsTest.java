@@ -35,7 +35,7 @@ class ShortFormsTest {
     private int nonce;
 
     ShortFormsTest() {
-        List.of(ORIGIN, MEMBER, RELEASED).forEach(link -> gossip.settled(link, List.of(), now, out));
+        List.of(ORIGIN, MEMBER, RELEASED).forEach(link -> gossip.established(link, List.of(), now, out));
         hear(ORIGIN, List.of(), List.of(), 0);
         hear(MEMBER, List.of(), List.of(), 0);
         out.drain();

@@ -24,8 +24,8 @@ final class WalletUrlsTest {
 
     @Test
     void aPeerThatServesNoWalletsNamesThePresentAddressAndTheNameOfALinkedOne() {
-        urls.settled(FIRST);
-        urls.settled(SECOND);
+        urls.established(FIRST);
+        urls.established(SECOND);
 
         urls.received(FIRST, NAME);
         urls.received(FIRST, OLD);
@@ -42,7 +42,7 @@ final class WalletUrlsTest {
         urls.serve(NAME);
         urls.serve(NEW);
 
-        urls.settled(FIRST);
+        urls.established(FIRST);
 
         assertThat(out.drain())
                 .containsExactly(

@@ -11,7 +11,7 @@ import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
@@ -38,7 +38,7 @@ final class MemberHandlerTest {
 
     private static Optional<Fault> refusalAfterNotice(KeyPair validator, KeyPair from) {
         PeerSetup setup = PeerSetup.of(SPEC, NODE, new SplittableRandom(1)).with(to -> to.validator = validator);
-        Peer peer = new Peer(setup, RecoveredState.nothing(), NOW);
+        Peer peer = new Peer(setup, StoredState.nothing(), NOW);
         LinkId link = new LinkId(Direction.INBOUND, 1);
         Bytes proof = SPEC.secret().orElseThrow().proof(from.publicKey(), NODE.publicKey(), Optional.empty());
 

@@ -27,7 +27,7 @@ class InboundEvictionTest {
     }
 
     private List<Session> inboundSessions() {
-        return sessions.settled();
+        return sessions.established();
     }
 
     @Test

@@ -31,8 +31,8 @@ class SessionsTest {
     private Session establish(RemotePeer remote, LinkId link, long nowMillis) {
         assertThat(sessions.connected(remote.on(link), nowMillis, false)).isEmpty();
         HandshakeResult handshakeResult = sessions.handshake(link, remote.hello(), nowMillis);
-        assertThat(handshakeResult).isInstanceOf(HandshakeResult.Settled.class);
-        return ((HandshakeResult.Settled) handshakeResult).session();
+        assertThat(handshakeResult).isInstanceOf(HandshakeResult.Established.class);
+        return ((HandshakeResult.Established) handshakeResult).session();
     }
 
     @Test
@@ -79,15 +79,16 @@ class SessionsTest {
                 sessions.handshake(inbound(1), OTHER.hello(Message.Hello.VERSION, 1_250), 1_100);
 
         assertThat(handshakeResult)
-                .isEqualTo(new HandshakeResult.Settled(sessions.find(inbound(1)).orElseThrow(), List.of()));
+                .isEqualTo(new HandshakeResult.Established(
+                        sessions.find(inbound(1)).orElseThrow(), List.of()));
         Session session = sessions.find(OTHER.node()).orElseThrow();
         assertThat(session.agent()).isEqualTo("kindling/test");
         assertThat(session.clockOffsetMillis()).isEqualTo(150);
         assertThat(session.sinceMillis()).isEqualTo(1_100);
         assertThat(session.record()).isEqualTo(OTHER.record());
-        assertThat(sessions.settled()).containsExactly(session);
+        assertThat(sessions.established()).containsExactly(session);
         assertThat(sessions.inbound()).isOne();
-        assertThat(sessions.unsettled()).isEmpty();
+        assertThat(sessions.handshaking()).isEmpty();
     }
 
     @Test
@@ -163,7 +164,7 @@ class SessionsTest {
 
             HandshakeResult handshakeResult = sessions.handshake(fresh, returning.hello(), 20_000);
 
-            assertThat(((HandshakeResult.Settled) handshakeResult).displaced())
+            assertThat(((HandshakeResult.Established) handshakeResult).displaced())
                     .containsExactly(new ExpiredLink(stale, Fault.SECOND_LINK));
             assertThat(sessions.closed(stale)).isPresent();
             assertThat(sessions.find(returning.node()).orElseThrow().link()).isEqualTo(fresh);
@@ -203,13 +204,14 @@ class SessionsTest {
         }
         RemotePeer newcomer = RemotePeer.of(RemotePeer.NETWORK, 200, new Endpoint("7.7.7.7", 1));
 
-        assertThat(sessions.unsettledToReplace(newcomer.on(inbound(200)), false))
+        assertThat(sessions.handshakingToReplace(newcomer.on(inbound(200)), false))
                 .contains(inbound(2));
-        assertThat(sessions.unsettledToReplace(newcomer.on(inbound(200)), true)).isEmpty();
-        assertThat(sessions.unsettledToReplace(newcomer.on(outbound(200)), false))
+        assertThat(sessions.handshakingToReplace(newcomer.on(inbound(200)), true))
+                .isEmpty();
+        assertThat(sessions.handshakingToReplace(newcomer.on(outbound(200)), false))
                 .isEmpty();
         sessions.closed(inbound(2));
-        assertThat(sessions.unsettledToReplace(newcomer.on(inbound(200)), false))
+        assertThat(sessions.handshakingToReplace(newcomer.on(inbound(200)), false))
                 .isEmpty();
     }
 
@@ -221,7 +223,7 @@ class SessionsTest {
 
         HandshakeResult handshakeResult = sessions.handshake(inbound(200), newcomer.hello(), 90_000);
 
-        assertThat(((HandshakeResult.Settled) handshakeResult).displaced())
+        assertThat(((HandshakeResult.Established) handshakeResult).displaced())
                 .containsExactly(new ExpiredLink(inbound(48), Fault.REPLACED));
     }
 
@@ -234,7 +236,7 @@ class SessionsTest {
 
         HandshakeResult handshakeResult = sessions.handshake(inbound(200), called.hello(), 90_000);
 
-        List<ExpiredLink> displaced = ((HandshakeResult.Settled) handshakeResult).displaced();
+        List<ExpiredLink> displaced = ((HandshakeResult.Established) handshakeResult).displaced();
         displaced.forEach(expired -> sessions.closed(expired.link()));
         assertThat(displaced)
                 .containsExactly(

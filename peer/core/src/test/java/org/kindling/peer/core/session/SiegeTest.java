@@ -51,9 +51,9 @@ final class SiegeTest {
             return false;
         }
         HandshakeResult handshakeResult = sessions.handshake(link, remote.hello(), now);
-        if (handshakeResult instanceof HandshakeResult.Settled settled) {
-            settled.displaced().forEach(displaced -> sessions.closed(displaced.link()));
-            evictions += settled.displaced().size();
+        if (handshakeResult instanceof HandshakeResult.Established established) {
+            established.displaced().forEach(displaced -> sessions.closed(displaced.link()));
+            evictions += established.displaced().size();
             return true;
         }
         sessions.closed(link);
@@ -72,7 +72,7 @@ final class SiegeTest {
             long atMillis = now + (isAttacker ? ATTACKER_PING_MILLIS : HONEST_PING_MILLIS);
             sessions.pong(send.link(), new Message.Pong(((Message.Ping) send.message()).nonce()), atMillis);
         }
-        for (Session session : sessions.settled()) {
+        for (Session session : sessions.established()) {
             sessions.markAlive(session.link(), now);
             if (attackerNodes.contains(session.node())) {
                 sessions.wasUseful(session.link(), now);

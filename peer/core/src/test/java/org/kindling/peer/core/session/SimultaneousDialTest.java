@@ -124,8 +124,8 @@ class SimultaneousDialTest {
             if (!sessions.isKnown(link(wire))) {
                 return;
             }
-            if (sessions.handshake(link(wire), hello, 0) instanceof HandshakeResult.Settled settled) {
-                for (ExpiredLink expiredLink : settled.displaced()) {
+            if (sessions.handshake(link(wire), hello, 0) instanceof HandshakeResult.Established established) {
+                for (ExpiredLink expiredLink : established.displaced()) {
                     assertThat(expiredLink.reason()).isEqualTo(Fault.SECOND_LINK);
                     displaced++;
                     close(expiredLink.link().equals(link("a")) ? "a" : "b");
@@ -145,9 +145,10 @@ class SimultaneousDialTest {
         }
 
         List<String> established() {
-            assertThat(sessions.unsettled()).isEmpty();
+            assertThat(sessions.handshaking()).isEmpty();
             assertThat(sessions.find(remote.node()).map(Session::link).stream().toList())
-                    .isEqualTo(sessions.settled().stream().map(Session::link).toList());
+                    .isEqualTo(
+                            sessions.established().stream().map(Session::link).toList());
             return arriving.keySet().stream()
                     .filter(wire -> sessions.find(link(wire)).isPresent())
                     .toList();

@@ -64,14 +64,14 @@ class SyncTest {
 
     @Test
     void headersAreRequestedFromALinkWithMoreWork() {
-        sync.settled(FIRST, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
 
         assertThat(headerRequests()).isEqualTo(1);
     }
 
     @Test
     void headersAreNotRequestedFromALinkWithoutMoreWork() {
-        sync.settled(FIRST, ours.chain().tip(), NOW, out);
+        sync.established(FIRST, ours.chain().tip(), NOW, out);
 
         assertThat(headerRequests()).isZero();
     }
@@ -79,8 +79,8 @@ class SyncTest {
     @Test
     void bodiesAreRequestedOnceFromSeveralLinksOldestFirst() {
         offerAllHeaders();
-        sync.settled(FIRST, tip(), NOW, out);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
 
         sync.requestBlocks(block -> false, NOW, out);
         sync.requestBlocks(block -> false, NOW, out);
@@ -97,10 +97,10 @@ class SyncTest {
     @Test
     void aLinkWithATimeoutIsAskedLast() {
         offerAllHeaders();
-        sync.settled(FIRST, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
         sync.requestBlocks(block -> false, NOW, out);
         requested();
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
 
         long later = NOW + limits.blockTimeoutMillisMin();
         sync.wake(later, out);
@@ -116,10 +116,10 @@ class SyncTest {
     @Test
     void aBlockThatALinkLacksIsRequestedFromAnother() {
         offerAllHeaders();
-        sync.settled(FIRST, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
         sync.requestBlocks(block -> false, NOW, out);
         List<Hash> ids = requested().get(FIRST);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
 
         sync.onNotFound(FIRST, ids, NOW);
         sync.requestBlocks(block -> false, NOW, out);
@@ -130,10 +130,10 @@ class SyncTest {
     @Test
     void requestsOfAClosedLinkMoveToAnother() {
         offerAllHeaders();
-        sync.settled(FIRST, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
         sync.requestBlocks(block -> false, NOW, out);
         List<Hash> ids = requested().get(FIRST);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
 
         sync.lost(FIRST);
         sync.requestBlocks(block -> false, NOW, out);
@@ -143,7 +143,7 @@ class SyncTest {
 
     @Test
     void aFullHeadersMessageIsFollowedByTheNextRequest() {
-        sync.settled(FIRST, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
         out.drain();
 
         sync.onHeaders(FIRST, Message.HEADERS_MAX, Optional.of(theirs.get(0).id()), NOW, out);
@@ -153,7 +153,7 @@ class SyncTest {
 
     @Test
     void headersAreRequestedAfterAQuietPeriod() {
-        sync.settled(FIRST, ours.chain().tip(), NOW, out);
+        sync.established(FIRST, ours.chain().tip(), NOW, out);
 
         sync.wake(NOW + QUIET - 1, out);
         long before = headerRequests();
@@ -165,16 +165,16 @@ class SyncTest {
 
     @Test
     void headersAreRequestedFromOneLinkAtATime() {
-        sync.settled(FIRST, tip(), NOW, out);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
 
         assertThat(linksAskedForHeaders()).containsExactly(FIRST);
     }
 
     @Test
     void afterATimeoutHeadersAreRequestedFromAnotherLink() {
-        sync.settled(FIRST, tip(), NOW, out);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
         out.drain();
 
         sync.wake(NOW + limits.headersTimeoutMillis(), out);
@@ -184,8 +184,8 @@ class SyncTest {
 
     @Test
     void afterALostLinkHeadersAreRequestedFromAnother() {
-        sync.settled(FIRST, tip(), NOW, out);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
         out.drain();
 
         sync.lost(FIRST);
@@ -196,8 +196,8 @@ class SyncTest {
 
     @Test
     void aLinkWithUnprovenWorkIsAskedOnceAndThenTheNext() {
-        sync.settled(FIRST, tip(), NOW, out);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
         out.drain();
 
         sync.onHeaders(FIRST, 0, Optional.empty(), NOW, out);
@@ -210,8 +210,8 @@ class SyncTest {
 
     @Test
     void endlessUselessHeadersDoNotBlockOtherLinks() {
-        sync.settled(FIRST, tip(), NOW, out);
-        sync.settled(SECOND, tip(), NOW, out);
+        sync.established(FIRST, tip(), NOW, out);
+        sync.established(SECOND, tip(), NOW, out);
         out.drain();
 
         sync.onHeaders(FIRST, Message.HEADERS_MAX, Optional.of(theirs.get(0).id()), NOW, out);

@@ -25,9 +25,9 @@ import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
@@ -41,7 +41,7 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MembershipRules.Access;
 import org.kindling.protocol.message.Message;
 
-/** Payments are in a network without validators, where {@link Settlement#DEPTH} counts as final; the rest in a club. */
+/** Payments are in a network without validators, where {@link FinalHeight#DEPTH} is final; the rest in a club. */
 final class OwnTransactionsTest {
     private final ClubFixture club = ClubFixture.voting(Access.COMMUNITY);
     private final Transaction ours = pay(ALICE, 0, BOB, 5);
@@ -63,7 +63,7 @@ final class OwnTransactionsTest {
         submit(ours);
 
         grow(rival);
-        growEmpty(Settlement.DEPTH - 1);
+        growEmpty(FinalHeight.DEPTH - 1);
         assertThat(view().dropReason(ours.id())).isEmpty();
         assertThat(view().delay(ours).obstacle()).contains(Fault.NONCE_USED);
         grow();
@@ -82,7 +82,7 @@ final class OwnTransactionsTest {
         grow(ours);
 
         restart();
-        growEmpty(Settlement.DEPTH + 1);
+        growEmpty(FinalHeight.DEPTH + 1);
 
         assertThat(view().dropped(ours.id())).isEmpty();
         assertThat(view().waiting(ours.id())).isEmpty();
@@ -256,7 +256,7 @@ final class OwnTransactionsTest {
         validator = spec.voting().isOn() ? branch(0) : null;
         ledger = new BlockFixture(spec);
         head = ledger.genesis();
-        one = new PeerFixture(spec, RecoveredState.nothing(), id -> Optional.ofNullable(archive.get(id))).started();
+        one = new PeerFixture(spec, StoredState.nothing(), id -> Optional.ofNullable(archive.get(id))).started();
         link = one.linked(1);
     }
 
@@ -274,7 +274,7 @@ final class OwnTransactionsTest {
                 dropped = list.transactions();
             }
         }
-        RecoveredState recovered = new RecoveredState(
+        StoredState recovered = new StoredState(
                 blocks.values().stream().map(Block::header).toList(),
                 Optional.empty(),
                 new ArrayList<>(own.values()),
@@ -283,7 +283,7 @@ final class OwnTransactionsTest {
                 LastSigned.NOTHING,
                 Optional.empty(),
                 List.of(),
-                RecoveredState.Signatures.ON_DISK,
+                StoredState.Signatures.ON_DISK,
                 dropped,
                 List.of());
         one = new PeerFixture(spec, recovered, id -> Optional.ofNullable(archive.get(id))).started();

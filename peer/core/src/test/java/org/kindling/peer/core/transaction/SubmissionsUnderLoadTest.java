@@ -56,7 +56,7 @@ final class SubmissionsUnderLoadTest {
 
     @Test
     @Tag("long")
-    void atTheLimitOfUnsettledTransactionsNoneIsForgottenAndDecisionsStillFit() {
+    void atTheLimitOfUnfinalTransactionsNoneIsForgottenAndDecisionsStillFit() {
         OwnTransactions own = new OwnTransactions();
         Transaction first = club.record(ADMIN, 0, LARGE);
         own.add(first);

@@ -13,7 +13,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.boundary.step.Action;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.protocol.Bytes;
@@ -40,7 +40,7 @@ final class CertificateHandlerTest {
     private static final KeyPair[] FIVE = {ALL[0], ALL[1], ALL[2], ALL[3], ALL[4]};
     private static final NetworkSpec SPEC = StakeChainFixture.spec(Voting.Stall.WAIT, FOUNDERS);
 
-    private final PeerFixture one = new PeerFixture(SPEC, RecoveredState.nothing(), id -> Optional.empty()).started();
+    private final PeerFixture one = new PeerFixture(SPEC, StoredState.nothing(), id -> Optional.empty()).started();
     private final StakeChainFixture ours = new StakeChainFixture(SPEC, FOUNDERS, address(ALL[0]), 3_594);
     private StakeChainFixture theirs = ours;
 

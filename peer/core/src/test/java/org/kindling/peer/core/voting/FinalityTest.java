@@ -16,9 +16,9 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.IsolatedPeer;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
@@ -85,7 +85,7 @@ final class FinalityTest {
                     Certificate.of(content, Electorate.of(spec.voting().validators()), List.of(content.sign(key))));
         }
         Checkpoint last = new Checkpoint(Slot.of(slots - 1), genesis);
-        RecoveredState old = new RecoveredState(
+        StoredState old = new StoredState(
                 List.of(),
                 Optional.empty(),
                 List.of(),

@@ -11,24 +11,24 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 
 /** The only validator starts with an empty disk, an hour after its network was created. */
 final class FirstStartTest {
-    private static PeerFixture started(RecoveredState.Signatures signatures) {
+    private static PeerFixture started(StoredState.Signatures signatures) {
         return running(new PeerFixture(
-                spec(1), RecoveredState.nothing().with(LastSigned.NOTHING, signatures), id -> Optional.empty()));
+                spec(1), StoredState.nothing().with(LastSigned.NOTHING, signatures), id -> Optional.empty()));
     }
 
     @Test
     void withEvidenceItBeginsByItself() {
-        assertThat(signedWithin(20, started(RecoveredState.Signatures.ON_DISK))).isNotEmpty();
+        assertThat(signedWithin(20, started(StoredState.Signatures.ON_DISK))).isNotEmpty();
     }
 
     @Test
     void withoutEvidenceItWaitsForItsOperatorEvenIfAPeerWithoutBlocksIsLinked() {
-        PeerFixture copy = started(RecoveredState.Signatures.UNKNOWN);
+        PeerFixture copy = started(StoredState.Signatures.UNKNOWN);
         copy.linked(1);
         assertThat(signedWithin(100, copy)).isEmpty();
 
@@ -48,7 +48,7 @@ final class FirstStartTest {
 
     @Test
     void aKeyThatIsKnownToHaveSignedHasNoFirstStart() {
-        PeerFixture lost = started(RecoveredState.Signatures.MISSING);
+        PeerFixture lost = started(StoredState.Signatures.MISSING);
 
         lost.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
 

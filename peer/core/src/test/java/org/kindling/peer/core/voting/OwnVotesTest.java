@@ -14,10 +14,10 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState;
-import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
+import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
@@ -125,7 +125,7 @@ final class OwnVotesTest {
     @Test
     void votesSignedForAFutureSlotAreReportedWithTheEndOfTheSilence() {
         Slot ahead = SPEC.slotAt(validator.now + 2 * HOUR);
-        RecoveredState recoveredState = new RecoveredState(
+        StoredState storedState = new StoredState(
                 List.of(),
                 Optional.empty(),
                 List.of(),
@@ -133,7 +133,7 @@ final class OwnVotesTest {
                 1_000,
                 new LastSigned(Slot.GENESIS, ahead, false),
                 Optional.empty());
-        PeerFixture again = new PeerFixture(SPEC, recoveredState, id -> Optional.empty()).started();
+        PeerFixture again = new PeerFixture(SPEC, storedState, id -> Optional.empty()).started();
 
         assertThat(hasSigned(again)).isFalse();
         assertThat(again.facts()).containsOnlyOnce(new VotingFact.SignedAhead(KEY.publicKey(), SPEC.beginOf(ahead)));
@@ -187,7 +187,7 @@ final class OwnVotesTest {
     }
 
     private static PeerFixture recovered(Signatures signatures) {
-        RecoveredState state = RecoveredState.nothing().with(LastSigned.NOTHING, signatures);
+        StoredState state = StoredState.nothing().with(LastSigned.NOTHING, signatures);
         return new PeerFixture(SPEC, state, id -> Optional.empty()).started();
     }
 

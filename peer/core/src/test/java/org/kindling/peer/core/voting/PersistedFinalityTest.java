@@ -12,7 +12,7 @@ import org.kindling.peer.boundary.StorageFault;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.protocol.crypto.KeyPair;
@@ -26,7 +26,7 @@ final class PersistedFinalityTest {
     private static final KeyPair[] ALL = FOUNDERS.toArray(KeyPair[]::new);
     private static final NetworkSpec SPEC = StakeChainFixture.spec(Voting.Stall.WAIT, FOUNDERS);
 
-    private final PeerFixture one = new PeerFixture(SPEC, RecoveredState.nothing(), id -> Optional.empty()).started();
+    private final PeerFixture one = new PeerFixture(SPEC, StoredState.nothing(), id -> Optional.empty()).started();
     private final StakeChainFixture chain = new StakeChainFixture(SPEC, FOUNDERS, address(ALL[0]), 3_594);
     private LinkId link = PeerFixture.inbound(1);
 

@@ -23,7 +23,7 @@ import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.Bytes;
@@ -73,7 +73,7 @@ final class TimeWitnessTest {
 
     @Test
     void aTakeOverWithAClockFarAheadLeavesNothingBehind() {
-        PeerFixture ahead = running(before.restarted(YEAR, RecoveredState.Signatures.ABANDONED));
+        PeerFixture ahead = running(before.restarted(YEAR, StoredState.Signatures.ABANDONED));
         ahead.pass(120_000);
         assertThat(signedWithin(20, ahead)).isEmpty();
 
@@ -82,8 +82,7 @@ final class TimeWitnessTest {
 
     @Test
     void aConfirmedFirstStartSaysNothingAboutTheDate() {
-        PeerFixture ahead =
-                running(PeerFixture.inNewNetwork(spec(1)).restarted(YEAR, RecoveredState.Signatures.UNKNOWN));
+        PeerFixture ahead = running(PeerFixture.inNewNetwork(spec(1)).restarted(YEAR, StoredState.Signatures.UNKNOWN));
 
         ahead.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
         assertThat(signedWithin(20, ahead)).isEmpty();
@@ -97,7 +96,7 @@ final class TimeWitnessTest {
     @CsvSource({"0, SYNCED", "600000, SYNCING", "-600000, SYNCING"})
     void aCandidateIsReadyOnlyWithTheTimeOfALink(long theirsAheadMillis, Presence.Contact contact) {
         PeerFixture candidate = running(before.restartedWith(
-                1_000, RecoveredState.Signatures.ON_DISK, to -> to.validator = BlockFixture.key("candidate")));
+                1_000, StoredState.Signatures.ON_DISK, to -> to.validator = BlockFixture.key("candidate")));
         candidate.theirsAheadMillis = theirsAheadMillis;
 
         candidate.linked(1);
@@ -181,7 +180,7 @@ final class TimeWitnessTest {
         "http://club.example:7070, 365, false"
     })
     void aTrackerThatMayShareTheClockVouchesForLess(String tracker, int days, boolean isWitness) {
-        PeerFixture later = before.restarted(days * DAY, RecoveredState.Signatures.ON_DISK, tracker);
+        PeerFixture later = before.restarted(days * DAY, StoredState.Signatures.ON_DISK, tracker);
         later.step(new Event.TimerFired());
         later.serve();
         Announce announce = later.actions.stream()
@@ -212,7 +211,7 @@ final class TimeWitnessTest {
     @Test
     void aLinkWithTheSameWrongClockMakesNoCandidateReady() {
         PeerFixture candidate = running(before.restartedWith(
-                1_000, RecoveredState.Signatures.ON_DISK, to -> to.validator = BlockFixture.key("candidate")));
+                1_000, StoredState.Signatures.ON_DISK, to -> to.validator = BlockFixture.key("candidate")));
         candidate.theirsAheadMillis = -7_200_000;
         candidate.linked(1);
         candidate.theirsAheadMillis = 0;

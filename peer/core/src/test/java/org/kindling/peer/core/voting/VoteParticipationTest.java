@@ -24,7 +24,7 @@ final class VoteParticipationTest {
     private static final NetworkSpec SPEC = StakeChainFixture.spec(Voting.Stall.WAIT, FOUNDERS);
 
     @Test
-    void untilAChangeIsSettledTheValidatorsBeforeItCountToo() {
+    void untilAChangeIsCompleteTheValidatorsBeforeItCountToo() {
         List<KeyPair> keys = new ArrayList<>(FOUNDERS);
         keys.add(NEW);
         StakeChainFixture branch = new StakeChainFixture(SPEC, keys, address(NEW), 0);

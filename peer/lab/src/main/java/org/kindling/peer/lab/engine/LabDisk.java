@@ -17,11 +17,11 @@ import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
 import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
-import org.kindling.peer.boundary.storage.RecoveredState.Signatures;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
+import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.chain.body.MemoryFrozenChain;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
@@ -248,13 +248,13 @@ public final class LabDisk implements Archive {
     }
 
     /** What the peer recovers at its next start. */
-    public RecoveredState recoveredState() {
+    public StoredState storedState() {
         List<BlockHeader> headers = new ArrayList<>(synced.blocks.size());
         synced.blocks.values().stream()
                 .map(Block::header)
                 .filter(header -> !synced.frozen.contains(header))
                 .forEach(headers::add);
-        return new RecoveredState(
+        return new StoredState(
                 headers,
                 Optional.ofNullable(synced.snapshot),
                 List.copyOf(synced.transactions.values()),

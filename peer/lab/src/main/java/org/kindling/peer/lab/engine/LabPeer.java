@@ -195,7 +195,7 @@ public final class LabPeer {
         incarnation++;
         long streamNumber = ((long) index << 20) + incarnation;
         actor = peerFactory.of(
-                plan.setup(simulation.random().stream("peer", streamNumber), disk), disk.recoveredState(), clock());
+                plan.setup(simulation.random().stream("peer", streamNumber), disk), disk.storedState(), clock());
         simulation.listeners().forEach(listener -> listener.started(this));
         if (plan.seeds().contains(Seed.DHT)) {
             simulation.hashTable().join(this);

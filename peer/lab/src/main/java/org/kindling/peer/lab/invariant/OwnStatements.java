@@ -9,8 +9,8 @@ import java.util.Set;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.storage.FrozenChain;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.protocol.BoundedMap;
@@ -42,15 +42,15 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     private long sequenceOnDisk;
     private LastSigned signedOnDisk;
 
-    OwnStatements(NodeId node, PeerPlan plan, RecoveredState recoveredState, LabDisk disk) {
+    OwnStatements(NodeId node, PeerPlan plan, StoredState storedState, LabDisk disk) {
         this.node = node;
         this.plan = plan;
         this.disk = disk;
         this.frozen = disk.frozen();
-        this.sequenceOnDisk = recoveredState.recordSequence();
-        this.signedOnDisk = recoveredState.lastSigned();
-        recoveredState.certificates().forEach(certificate -> certificate.votes().forEach(this::received));
-        recoveredState.headers().stream().filter(this::isOwn).forEach(header -> blocksOnDisk.add(header.id()));
+        this.sequenceOnDisk = storedState.recordSequence();
+        this.signedOnDisk = storedState.lastSigned();
+        storedState.certificates().forEach(certificate -> certificate.votes().forEach(this::received));
+        storedState.headers().stream().filter(this::isOwn).forEach(header -> blocksOnDisk.add(header.id()));
     }
 
     // ------------------------------------------------------------------ state

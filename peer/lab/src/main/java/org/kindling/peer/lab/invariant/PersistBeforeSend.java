@@ -34,7 +34,7 @@ final class PersistBeforeSend implements Invariant {
     @Override
     public void started(LabPeer peer) {
         statements.put(
-                peer, new OwnStatements(peer.node(), peer.plan(), peer.disk().recoveredState(), peer.disk()));
+                peer, new OwnStatements(peer.node(), peer.plan(), peer.disk().storedState(), peer.disk()));
     }
 
     @Override

@@ -20,10 +20,10 @@ final class LabDiskTest {
         for (int round = 1; round <= 300; round++) {
             fixture.now(0, sequence(round));
             fixture.simulation.run(Duration.ofMillis(5));
-            slow += fixture.peer(0).disk().recoveredState().recordSequence() == round ? 0 : 1;
+            slow += fixture.peer(0).disk().storedState().recordSequence() == round ? 0 : 1;
             fixture.simulation.run(Duration.ofSeconds(1));
 
-            assertThat(fixture.peer(0).disk().recoveredState().recordSequence()).isEqualTo(round);
+            assertThat(fixture.peer(0).disk().storedState().recordSequence()).isEqualTo(round);
         }
 
         assertThat(slow).isBetween(2, 30);
@@ -50,8 +50,8 @@ final class LabDiskTest {
             fixture.simulation.crash(fixture.peer(0));
             fixture.simulation.start(fixture.peer(0));
 
-            assertThat(fixture.scripted(0).recoveredState.recordSequence()).isBetween(10L * round, 10L * round + 1);
-            lost += 10L * round + 1 - fixture.scripted(0).recoveredState.recordSequence();
+            assertThat(fixture.scripted(0).storedState.recordSequence()).isBetween(10L * round, 10L * round + 1);
+            lost += 10L * round + 1 - fixture.scripted(0).storedState.recordSequence();
         }
 
         assertThat(lost)
@@ -77,7 +77,7 @@ final class LabDiskTest {
         fixture.simulation.run(Duration.ofSeconds(1));
 
         assertThat(fixture.scripted(0).all(Event.PersistFailed.class)).hasSize(1);
-        assertThat(fixture.peer(0).disk().recoveredState().recordSequence()).isZero();
+        assertThat(fixture.peer(0).disk().storedState().recordSequence()).isZero();
         assertThat(fixture.simulation.faultCounts().of("disk-refused")).isEqualTo(1);
     }
 

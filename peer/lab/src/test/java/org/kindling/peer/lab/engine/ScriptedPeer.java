@@ -10,7 +10,7 @@ import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Actor;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.Step;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.lab.model.PeerFactory;
 
 /** An actor that returns the actions a test sets and records all events. */
@@ -21,7 +21,7 @@ final class ScriptedPeer implements Actor {
     private final List<Action> next = new ArrayList<>();
     private BiFunction<Instant, Event, List<Action>> handler = (now, event) -> List.of();
     private Instant wakeAt = Instant.MAX;
-    RecoveredState recoveredState = RecoveredState.nothing();
+    StoredState storedState = StoredState.nothing();
 
     /** Actions of the next step, besides those of the event handler. */
     void performNext(Action... actions) {
@@ -40,7 +40,7 @@ final class ScriptedPeer implements Actor {
     /** A factory that returns this actor at every start. */
     PeerFactory peerFactory() {
         return (setup, found, now) -> {
-            recoveredState = found;
+            storedState = found;
             return this;
         };
     }

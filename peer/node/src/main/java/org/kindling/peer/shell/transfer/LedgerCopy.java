@@ -8,7 +8,7 @@ import java.time.Instant;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.storage.Archive;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.peer.shell.disk.store.PeerFiles;
@@ -25,7 +25,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  *
  * @param data the data directory of that peer
  */
-record LedgerCopy(Path data, PeerView view, Archive archive, RecoveredState recovered) {
+record LedgerCopy(Path data, PeerView view, Archive archive, StoredState recovered) {
     @FunctionalInterface
     interface Reader<T> {
         T read(LedgerCopy ledger) throws IOException;
@@ -54,7 +54,7 @@ record LedgerCopy(Path data, PeerView view, Archive archive, RecoveredState reco
                 SecureRandom random = new SecureRandom();
                 PeerSetup setup =
                         PeerSetup.of(spec, KeyPair.generate(random), random).with(to -> to.archive = store.archive());
-                RecoveredState recovered = store.recoveredState();
+                StoredState recovered = store.storedState();
                 PeerView view = new Peer(setup, recovered, Instant.now()).view();
                 if (view.header(view.finality().last().block()).isEmpty()) {
                     throw new IOException("the peer in '" + data + "' has the blocks only up to height "

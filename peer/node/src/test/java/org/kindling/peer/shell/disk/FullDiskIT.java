@@ -65,7 +65,7 @@ final class FullDiskIT {
 
         try (PeerFiles directory = PeerFiles.open(mount.resolve("peer"), reports);
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
-            assertThat(store.recoveredState().headers())
+            assertThat(store.storedState().headers())
                     .isEqualTo(kept.stream().map(Block::header).toList());
             assertServed(store);
         }

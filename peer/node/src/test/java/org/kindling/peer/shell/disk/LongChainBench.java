@@ -33,7 +33,7 @@ final class LongChainBench {
         try (PeerFiles home = PeerFiles.open(directory, report -> {})) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
-                Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());
+                Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.storedState());
                 double seconds = (System.nanoTime() - start) / 1e9;
 
                 assertThat(chain.head().block()).isEqualTo(tip.id());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.files.NewerFormat;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.shell.disk.LongChain;
 import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
@@ -40,7 +40,7 @@ final class NetworkFileTest {
                 .isNotEqualTo(PeerFiles.nodeId(directory.resolve("old")));
         try (PeerFiles data = PeerFiles.open(directory.resolve("new"), report -> {});
                 Store store = data.store(imported.spec(), Runnable::run)) {
-            RecoveredState state = store.recoveredState();
+            StoredState state = store.storedState();
             assertThat(store.archive().frozen().height()).isEqualTo(768);
             assertThat(state.headers().get(state.headers().size() - 1)).isEqualTo(tip);
             assertThat(state.snapshot().orElseThrow().height().value()).isEqualTo(1_936);

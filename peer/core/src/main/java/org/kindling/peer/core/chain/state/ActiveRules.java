@@ -82,7 +82,7 @@ public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, l
     }
 
     /** Whether everything in the state with these rules and this finality is final, so that the network rests. */
-    public boolean isSettled(BranchFinality votes) {
+    public boolean isAllFinal(BranchFinality votes) {
         Slot last = votes.finalised().slot();
         return rules.rests() && last.isAfter(Slot.GENESIS) && !busy.isAfter(last);
     }

@@ -184,7 +184,7 @@ public final class LedgerTransition {
                 .anyMatch(transaction -> PayloadKind.of(transaction) == PayloadKind.UNSTAKE);
         long locked =
                 unstakes ? content.height().value() + spec.voting().staking().lockedBlocks() : active.locked();
-        boolean endsRest = earlier.isSettled(votes);
+        boolean endsRest = earlier.isAllFinal(votes);
         boolean isBusy = endsRest
                 || !content.transactions().isEmpty()
                 || !content.votes().guilt().isEmpty()

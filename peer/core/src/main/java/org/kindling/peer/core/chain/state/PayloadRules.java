@@ -20,8 +20,8 @@ import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MembershipRules;
 
 /**
- * Judges and applies a transaction by the state, apart from its cost: first what holds for all payloads, then the {@link
- * PayloadRule} of its kind.
+ * Judges and applies a transaction by the state, apart from its cost: first what holds for all payloads, then the
+ * {@link PayloadRule} of its kind.
  */
 public final class PayloadRules {
     private final NetworkSpec spec;

@@ -123,7 +123,7 @@ public final class BlockTree {
     }
 
     private boolean mayBeBest(BlockNode node) {
-        return wanted == null ? isViable(node) : best.forkWith(node).height() >= wanted.height();
+        return wanted == null ? isViable(node) : best.commonAncestorWith(node).height() >= wanted.height();
     }
 
     /**

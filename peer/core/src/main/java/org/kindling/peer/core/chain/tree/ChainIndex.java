@@ -87,7 +87,7 @@ public final class ChainIndex {
     }
 
     /** The highest common ancestor of this branch and the given block. */
-    public BlockNode forkWith(BlockNode node) {
+    public BlockNode commonAncestorWith(BlockNode node) {
         BlockNode joint = joint(node);
         return joint.height() <= first || hasInMemory(joint) ? joint : byHeight.get(0);
     }

@@ -250,8 +250,8 @@ public final class BranchFinality {
     }
 
     /**
-     * Whether this validator may vote on this branch: its stake is in effect, or was until a change that is not settled
-     * yet.
+     * Whether this validator may vote on this branch: its stake is in effect, or was until a change that is not
+     * complete yet.
      */
     public boolean mayVote(PublicKey validator) {
         return validatorRecords.contains(validator);
@@ -264,7 +264,7 @@ public final class BranchFinality {
         return validatorRecords.hasValidatorsAfter(stakes);
     }
 
-    /** Whether a change of validators waits to take effect, or is not settled yet. */
+    /** Whether a change of validators waits to take effect, or is not complete yet. */
     public boolean isChanging() {
         return validatorRecords.isChanging() || !pending.isEmpty() && hasSuccessors();
     }
@@ -319,7 +319,7 @@ public final class BranchFinality {
                 last = rules.linksConsecutiveCheckpoints(vote.content()) ? last.orLater(vote.source()) : last;
             }
         }
-        boolean canChange = !validatorRecords.isChanging() || isSettled(draft);
+        boolean canChange = !validatorRecords.isChanging() || isChangeComplete(draft);
         Map<PublicKey, Long> due = canChange ? due() : Collections.emptyMap();
         List<Change> open = stillPending(child, !due.isEmpty());
         if (open.size() > CHANGES_MAX) {
@@ -413,10 +413,10 @@ public final class BranchFinality {
         return isRecent || isNext;
     }
 
-    /** Settles the last change and applies these stakes; returns the same instance if there is neither. */
+    /** Completes the last change and applies these stakes; returns the same instance if there is neither. */
     private ValidatorWeights changed(Map<PublicKey, Long> stakes) {
-        ValidatorWeights settled = validatorRecords.isChanging() ? validatorRecords.settled() : validatorRecords;
-        return stakes.isEmpty() ? settled : settled.with(stakes);
+        ValidatorWeights completed = validatorRecords.isChanging() ? validatorRecords.completed() : validatorRecords;
+        return stakes.isEmpty() ? completed : completed.with(stakes);
     }
 
     /**
@@ -442,7 +442,7 @@ public final class BranchFinality {
     }
 
     /** Whether a checkpoint that the validators before and after the last change decided together is final. */
-    private boolean isSettled(RecentSlots.Draft draft) {
+    private boolean isChangeComplete(RecentSlots.Draft draft) {
         return draft.blockSlotAt(finalised.slot())
                 .filter(made -> !changedAt.isAfter(made))
                 .isPresent();

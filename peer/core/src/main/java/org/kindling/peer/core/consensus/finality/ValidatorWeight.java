@@ -6,7 +6,7 @@ import org.kindling.protocol.Check;
  * A validator in the state of a branch.
  *
  * @param stake in units; determines who makes blocks, and never leaks; 0 if the validator has left
- * @param stakeBefore stake before the last change; equal to the stake once that change is settled
+ * @param stakeBefore stake before the last change; equal to the stake once that change is complete
  * @param leaked lost share of the voting weight in sixty-fourths, 0 to 64
  */
 record ValidatorWeight(long stake, long stakeBefore, int leaked) {
@@ -48,8 +48,8 @@ record ValidatorWeight(long stake, long stakeBefore, int leaked) {
         return new ValidatorWeight(newStake, stakeBefore, leaked);
     }
 
-    /** This validator after the last change is settled. */
-    ValidatorWeight settled() {
+    /** This validator after the last change is complete. */
+    ValidatorWeight completed() {
         return new ValidatorWeight(stake, stake, leaked);
     }
 

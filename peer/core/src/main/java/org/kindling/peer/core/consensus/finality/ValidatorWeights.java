@@ -15,8 +15,8 @@ import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Validators;
 
 /**
- * All validators in the state of a branch, in rising order of keys, including those of a change that is not settled
- * yet. Immutable.
+ * All validators in the state of a branch, in rising order of keys, including those of a change that is not
+ * complete yet. Immutable.
  */
 final class ValidatorWeights {
     private final NavigableMap<PublicKey, ValidatorWeight> all;
@@ -99,18 +99,18 @@ final class ValidatorWeights {
         return Validators.of(weights);
     }
 
-    /** Whether the last change is not settled yet, so that the validators before it still vote. */
+    /** Whether the last change is not complete yet, so that the validators before it still vote. */
     boolean isChanging() {
         return all.values().stream()
                 .anyMatch(validatorRecord -> validatorRecord.stake() != validatorRecord.stakeBefore());
     }
 
-    /** Settles the last change: the validators before it lose their votes, those without a stake are removed. */
-    ValidatorWeights settled() {
+    /** Completes the last change: the validators before it lose their votes, those without a stake are removed. */
+    ValidatorWeights completed() {
         NavigableMap<PublicKey, ValidatorWeight> next = new TreeMap<>();
         all.forEach((key, validatorRecord) -> {
             if (validatorRecord.stake() > 0) {
-                next.put(key, validatorRecord.settled());
+                next.put(key, validatorRecord.completed());
             }
         });
         return new ValidatorWeights(next);
@@ -137,9 +137,9 @@ final class ValidatorWeights {
         return new ValidatorWeights(next);
     }
 
-    /** Removes these validators and settles the last change; changes nothing if no validator would remain. */
+    /** Removes these validators and completes the last change; changes nothing if no validator would remain. */
     ValidatorWeights without(List<PublicKey> absent) {
-        NavigableMap<PublicKey, ValidatorWeight> next = new TreeMap<>(settled().all);
+        NavigableMap<PublicKey, ValidatorWeight> next = new TreeMap<>(completed().all);
         next.keySet().removeAll(absent);
         return next.isEmpty() ? this : new ValidatorWeights(next);
     }

@@ -57,7 +57,7 @@ public final class DialPlan implements ScheduledTask {
     /** The purpose of a dial. */
     private enum Purpose {
         LINK,
-        /** A feeler connection: closed as soon as it settles. */
+        /** A feeler connection: closed as soon as it is established. */
         FEELER,
         /** One link above the target, because the tip is stale. */
         EXTRA
@@ -130,7 +130,7 @@ public final class DialPlan implements ScheduledTask {
      *
      * @return whether to close the link
      */
-    public boolean settled(LinkId link, NodeId node, long nowMillis) {
+    public boolean established(LinkId link, NodeId node, long nowMillis) {
         Attempt attempt = attempts.remove(link);
         if (attempt == null || attempt.contact().node().filter(node::equals).isEmpty()) {
             return false;
@@ -153,7 +153,7 @@ public final class DialPlan implements ScheduledTask {
         return cancelled;
     }
 
-    /** The endpoint of a dial that has not settled yet. */
+    /** The endpoint of a dial whose link is not established yet. */
     public Optional<Endpoint> endpoint(LinkId link) {
         return Optional.ofNullable(attempts.get(link)).map(Attempt::endpoint);
     }
@@ -343,7 +343,7 @@ public final class DialPlan implements ScheduledTask {
         Set<NodeId> linked = connectedPeers.nodes();
         Set<Contact> dialled = new LinkedHashSet<>();
         attempts.values().forEach(attempt -> dialled.add(attempt.contact()));
-        linked.addAll(dialFilter.sessions().unsettled());
+        linked.addAll(dialFilter.sessions().handshaking());
         return contact -> contact.node().filter(linked::contains).isEmpty()
                 && !dialled.contains(contact)
                 && !dialFilter.covers(contact);
@@ -407,7 +407,7 @@ public final class DialPlan implements ScheduledTask {
         return listeningPort;
     }
 
-    /** Number of dials that have not settled yet. */
+    /** Number of dials whose links are not established yet. */
     public int pending() {
         return attempts.size();
     }

@@ -152,7 +152,7 @@ public final class StaleTip implements ScheduledTask {
         pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
     }
 
-    /** The extra link, once it has settled. */
+    /** The extra link, once it is established. */
     private Optional<Session> trial() {
         LinkId link = extra;
         return link == null ? Optional.empty() : connectedPeers.find(link);

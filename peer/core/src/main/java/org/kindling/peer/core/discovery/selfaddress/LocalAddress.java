@@ -80,7 +80,7 @@ public final class LocalAddress {
     }
 
     /** A handshake has completed. */
-    public void settled(Session session) {
+    public void established(Session session) {
         links.put(session.link(), session);
         if (!session.isOutbound()) {
             calledSinceMillis = Math.min(calledSinceMillis, session.sinceMillis());

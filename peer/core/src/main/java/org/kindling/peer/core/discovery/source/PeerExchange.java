@@ -46,7 +46,7 @@ public final class PeerExchange implements PeerSource {
     }
 
     /** Call after the session was added to the connected peers. */
-    public void settled(Session session, long nowMillis, Outbox out) {
+    public void established(Session session, long nowMillis, Outbox out) {
         if (session.isOutbound()) {
             ask(session, out);
         }

@@ -14,7 +14,7 @@ import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 
-/** The settled links, and the number of recent losses. */
+/** The established links, and the number of recent losses. */
 public final class ConnectedPeers {
     private static final int LOSSES_MIN = 2;
     /**
@@ -30,7 +30,7 @@ public final class ConnectedPeers {
         this.windowMillis = windowMillis;
     }
 
-    public void settled(Session session) {
+    public void established(Session session) {
         links.put(session.link(), session);
     }
 

@@ -87,8 +87,8 @@ final class RuleChangeRulesTest {
                 .fold(state -> true, fault -> false);
     }
 
-    private boolean isSettled() {
-        return ActiveRules.of(branch.chain().state()).isSettled(branch.chain().votesInBlocks());
+    private boolean isAllFinal() {
+        return ActiveRules.of(branch.chain().state()).isAllFinal(branch.chain().votesInBlocks());
     }
 
     @Test
@@ -159,7 +159,7 @@ final class RuleChangeRulesTest {
     @Test
     void aRestEndsWithThreeBlocksAndLeaksNoWeight() {
         restart(spec.with(RESTING));
-        while (!isSettled()) {
+        while (!isAllFinal()) {
             branch.grow(ALL);
         }
         Electorate before = branch.chain().votesInBlocks().voters();
@@ -167,7 +167,7 @@ final class RuleChangeRulesTest {
 
         for (int block = 1; block <= 3; block++) {
             branch.grow(ALL);
-            assertThat(isSettled()).as("after block %s", block).isEqualTo(block == 3);
+            assertThat(isAllFinal()).as("after block %s", block).isEqualTo(block == 3);
             assertThat(branch.chain().votesInBlocks().voters()).isEqualTo(before);
         }
     }
@@ -196,7 +196,7 @@ final class RuleChangeRulesTest {
         Block unstake = branch.grow(ALL);
         assertThat(unstake.transactions()).hasSize(1);
 
-        while (!isSettled()) {
+        while (!isAllFinal()) {
             branch.grow(ALL);
         }
 

@@ -61,19 +61,19 @@ final class StaleTipTest {
 
     @Test
     void extraLinkIsOpenedAfterThreeIntervalsAndClosedAfterItsTrial() {
-        int before = fixture.sessions.settled().size();
+        int before = fixture.sessions.established().size();
 
         List<Action> actions = advance(DOUBTFUL_MILLIS + 11_000);
 
         assertThat(dials(actions)).isNotEmpty();
         assertThat(fixture.expiredLinks).extracting(ExpiredLink::reason).containsOnly(Fault.TEST_CALL);
-        assertThat(fixture.sessions.settled()).hasSizeBetween(before, before + 1);
+        assertThat(fixture.sessions.established()).hasSizeBetween(before, before + 1);
         assertThat(facts(Fact.TipStale.class, actions)).isEmpty();
     }
 
     @Test
     void blockDuringTheExtraDialLeavesNoSurplusLink() {
-        int before = fixture.sessions.settled().size();
+        int before = fixture.sessions.established().size();
         advance(DOUBTFUL_MILLIS - 1);
         Action.Dial extra = dials(fixture.advanceTo(fixture.now + 1_000)).get(0);
 
@@ -81,7 +81,7 @@ final class StaleTipTest {
         fixture.wake();
         fixture.answer(extra, peersByEndpoint.get(extra.endpoint()));
 
-        assertThat(fixture.sessions.settled()).hasSize(before);
+        assertThat(fixture.sessions.established()).hasSize(before);
     }
 
     @Test
@@ -111,20 +111,20 @@ final class StaleTipTest {
     @Test
     void peerWithoutLinksHasNoStaleTipDeadline() {
         advance(DOUBTFUL_MILLIS + 1_000);
-        fixture.sessions.settled().forEach(fixture::lose);
+        fixture.sessions.established().forEach(fixture::lose);
         fixture.wake();
 
         fixture.now += STALE_MILLIS;
         fixture.wake();
 
-        assertThat(fixture.sessions.settled()).isEmpty();
+        assertThat(fixture.sessions.established()).isEmpty();
         assertThat(fixture.discovery.nextDeadline()).isGreaterThan(fixture.now);
     }
 
     @Test
     void extraLinkWithTheHeavierChainReplacesTheWorstLink() {
         advance(DOUBTFUL_MILLIS - 1);
-        List<Session> before = fixture.sessions.settled();
+        List<Session> before = fixture.sessions.established();
         Action.Dial extra = dials(fixture.advanceTo(fixture.now + 1_000)).get(0);
         Session found = fixture.answer(extra, peersByEndpoint.get(extra.endpoint()));
         found.onTip(DiscoveryFixture.tip(1_000_000_000_000L));

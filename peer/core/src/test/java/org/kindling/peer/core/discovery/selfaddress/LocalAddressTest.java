@@ -43,7 +43,7 @@ class LocalAddressTest {
                 original.agent(),
                 original.timeMillis(),
                 seenHost);
-        return ((HandshakeResult.Settled) sessions.handshake(link, hello, 0)).session();
+        return ((HandshakeResult.Established) sessions.handshake(link, hello, 0)).session();
     }
 
     private Session outboundLink(String remote, String seenHost) {
@@ -58,22 +58,22 @@ class LocalAddressTest {
     void wildcardListenerAdvertisesTheAddressSeenByTwoNetworksWithItsOwnPort() {
         assertThat(wildcard.advertised()).isEmpty();
 
-        wildcard.settled(outboundLink("11.1.0.1", SEEN));
-        wildcard.settled(outboundLink("11.2.0.1", SEEN));
+        wildcard.established(outboundLink("11.1.0.1", SEEN));
+        wildcard.established(outboundLink("11.2.0.1", SEEN));
 
         assertThat(wildcard.advertised()).isEqualTo(FOUND);
     }
 
     @Test
     void singleNetworkIsAcceptedOnlyIfItIsUnanimousAndAlone() {
-        wildcard.settled(outboundLink("11.1.0.1", SEEN));
+        wildcard.established(outboundLink("11.1.0.1", SEEN));
         List<Endpoint> byOne = wildcard.advertised();
         Session another = outboundLink("11.1.0.2", ELSEWHERE);
 
-        wildcard.settled(another);
+        wildcard.established(another);
         List<Endpoint> inDisagreement = wildcard.advertised();
         wildcard.lost(another);
-        wildcard.settled(outboundLink("11.2.0.1", ELSEWHERE));
+        wildcard.established(outboundLink("11.2.0.1", ELSEWHERE));
 
         assertThat(byOne).isEqualTo(FOUND);
         assertThat(inDisagreement).isEmpty();
@@ -83,26 +83,26 @@ class LocalAddressTest {
     @Test
     void linksIntoOneNetworkHaveOneVote() {
         for (int i = 1; i <= 8; i++) {
-            wildcard.settled(outboundLink("11.1.0." + i, ELSEWHERE));
+            wildcard.established(outboundLink("11.1.0." + i, ELSEWHERE));
         }
-        wildcard.settled(outboundLink("11.2.0.1", SEEN));
-        wildcard.settled(outboundLink("11.3.0.1", SEEN));
+        wildcard.established(outboundLink("11.2.0.1", SEEN));
+        wildcard.established(outboundLink("11.3.0.1", SEEN));
 
         assertThat(wildcard.advertised()).isEqualTo(FOUND);
     }
 
     @Test
     void inboundPeersHaveNoVote() {
-        wildcard.settled(link(inbound(1), "11.1.0.1", ELSEWHERE));
-        wildcard.settled(link(inbound(2), "11.2.0.1", ELSEWHERE));
+        wildcard.established(link(inbound(1), "11.1.0.1", ELSEWHERE));
+        wildcard.established(link(inbound(2), "11.2.0.1", ELSEWHERE));
 
         assertThat(wildcard.advertised()).isEmpty();
     }
 
     @Test
     void trackerHasOneVoteAndAllSuspectedTrackersShareOne() {
-        wildcard.settled(outboundLink("11.1.0.1", SEEN));
-        wildcard.settled(outboundLink("11.2.0.1", ELSEWHERE));
+        wildcard.established(outboundLink("11.1.0.1", SEEN));
+        wildcard.established(outboundLink("11.2.0.1", ELSEWHERE));
         wildcard.trackerSaw("http://a", "http://a", SEEN);
         List<Endpoint> withTracker = wildcard.advertised();
 
@@ -118,10 +118,10 @@ class LocalAddressTest {
     void publicAddressFromATrackerAloneIsAcceptedOnlyWithoutLinksAndWithoutAnEarlierAddress() {
         LocalAddress linked = new LocalAddress(List.of(), PORT, /* isPunching= */ false);
         Session silent = outboundLink("11.1.0.1", "");
-        linked.settled(silent);
+        linked.established(silent);
         linked.trackerSaw("http://a", "http://a", ELSEWHERE);
         Session only = outboundLink("11.2.0.1", SEEN);
-        wildcard.settled(only);
+        wildcard.established(only);
         wildcard.lost(only);
         wildcard.trackerSaw("http://a", "http://a", ELSEWHERE);
         LocalAddress fresh = new LocalAddress(List.of(), PORT, /* isPunching= */ false);
@@ -134,7 +134,7 @@ class LocalAddressTest {
 
     @Test
     void privateAddressFromATrackerAloneIsAccepted() {
-        wildcard.settled(outboundLink("11.1.0.1", ""));
+        wildcard.established(outboundLink("11.1.0.1", ""));
 
         wildcard.trackerSaw("http://a", "http://a", "192.168.1.100");
 
@@ -143,8 +143,8 @@ class LocalAddressTest {
 
     @Test
     void silentSuspectedTrackerLosesItsShareOfTheCommonVote() {
-        wildcard.settled(outboundLink("11.1.0.1", ELSEWHERE));
-        wildcard.settled(outboundLink("11.2.0.1", SEEN));
+        wildcard.established(outboundLink("11.1.0.1", ELSEWHERE));
+        wildcard.established(outboundLink("11.2.0.1", SEEN));
         wildcard.trackerSaw("http://a", "suspects", SEEN);
         List<Endpoint> received = wildcard.advertised();
 
@@ -159,8 +159,8 @@ class LocalAddressTest {
         LocalAddress named = new LocalAddress(
                 List.of(at("192.0.2.1", 9_000), at("peer.example", 9_000)), PORT, /* isPunching= */ false);
 
-        named.settled(outboundLink("11.1.0.1", SEEN));
-        named.settled(outboundLink("11.2.0.1", SEEN));
+        named.established(outboundLink("11.1.0.1", SEEN));
+        named.established(outboundLink("11.2.0.1", SEEN));
 
         assertThat(named.advertised()).containsExactly(at("192.0.2.1", 9_000), at("peer.example", 9_000));
     }
@@ -175,8 +175,8 @@ class LocalAddressTest {
         assertThat(loopback.advertised()).hasSize(2);
         Session other = outboundLink("11.1.0.1", SEEN);
 
-        wildcard.settled(other);
-        loopback.settled(other);
+        wildcard.established(other);
+        loopback.established(other);
 
         assertThat(wildcard.advertised()).containsExactly(at(SEEN, 9_000), at(SEEN, 9_001));
         assertThat(loopback.advertised()).containsExactly(at(SEEN, 9_000));
@@ -186,7 +186,7 @@ class LocalAddressTest {
     void loopbackStaysOnASingleMachine() {
         LocalAddress local = new LocalAddress(List.of(at("127.0.0.1", PORT)), PORT, /* isPunching= */ false);
 
-        local.settled(outboundLink("127.0.0.1", "127.0.0.1"));
+        local.established(outboundLink("127.0.0.1", "127.0.0.1"));
         local.trackerSaw("http://127.0.0.1:7070", "http://127.0.0.1:7070", "127.0.0.1");
 
         assertThat(local.advertised()).containsExactly(at("127.0.0.1", PORT));
@@ -197,11 +197,11 @@ class LocalAddressTest {
         LocalAddress local = new LocalAddress(List.of(at("127.0.0.1", PORT)), PORT, /* isPunching= */ false);
         Session first = outboundLink("11.1.0.1", SEEN);
         Session second = outboundLink("11.2.0.1", SEEN);
-        local.settled(first);
-        local.settled(second);
+        local.established(first);
+        local.established(second);
         List<Endpoint> agreed = local.advertised();
 
-        local.settled(outboundLink("11.3.0.1", ELSEWHERE));
+        local.established(outboundLink("11.3.0.1", ELSEWHERE));
         List<Endpoint> stillAgreed = local.advertised();
         local.lost(first);
 
@@ -212,7 +212,7 @@ class LocalAddressTest {
     @Test
     void lossOfAllLinksKeepsTheAddress() {
         Session only = outboundLink("11.1.0.1", SEEN);
-        wildcard.settled(only);
+        wildcard.established(only);
 
         wildcard.lost(only);
 
@@ -221,10 +221,10 @@ class LocalAddressTest {
 
     @Test
     void peersBehindTheSameRouterDoNotOutvoteTheInternet() {
-        wildcard.settled(outboundLink("11.1.0.1", SEEN));
-        wildcard.settled(outboundLink("11.2.0.1", SEEN));
+        wildcard.established(outboundLink("11.1.0.1", SEEN));
+        wildcard.established(outboundLink("11.2.0.1", SEEN));
         for (int i = 1; i <= 5; i++) {
-            wildcard.settled(outboundLink("192.168.1." + i, "192.168.1.100"));
+            wildcard.established(outboundLink("192.168.1." + i, "192.168.1.100"));
         }
 
         assertThat(wildcard.advertised()).isEqualTo(FOUND);
@@ -232,13 +232,13 @@ class LocalAddressTest {
 
     @Test
     void publicAddressFromAPrivatePeerAndInvalidAddressesAreIgnored() {
-        wildcard.settled(outboundLink("192.168.1.1", ELSEWHERE));
-        wildcard.settled(outboundLink("192.168.1.2", "0.0.0.0"));
-        wildcard.settled(outboundLink("192.168.1.3", "peer.example"));
-        wildcard.settled(outboundLink("192.168.1.4", ""));
+        wildcard.established(outboundLink("192.168.1.1", ELSEWHERE));
+        wildcard.established(outboundLink("192.168.1.2", "0.0.0.0"));
+        wildcard.established(outboundLink("192.168.1.3", "peer.example"));
+        wildcard.established(outboundLink("192.168.1.4", ""));
         assertThat(wildcard.advertised()).isEmpty();
 
-        wildcard.settled(outboundLink("192.168.1.5", "192.168.1.100"));
+        wildcard.established(outboundLink("192.168.1.5", "192.168.1.100"));
 
         assertThat(wildcard.advertised()).containsExactly(at("192.168.1.100", PORT));
     }
@@ -247,7 +247,7 @@ class LocalAddressTest {
     void peerWithoutAnOpenPortIgnoresObservations() {
         LocalAddress closed = new LocalAddress(List.of(), 0, /* isPunching= */ false);
 
-        closed.settled(outboundLink("11.1.0.1", SEEN));
+        closed.established(outboundLink("11.1.0.1", SEEN));
 
         assertThat(closed.advertised()).isEmpty();
     }
@@ -255,7 +255,7 @@ class LocalAddressTest {
     @Test
     void remedyIsShownIfThereIsNoInboundLinkDespiteFourLinks() {
         for (int i = 1; i <= 4; i++) {
-            wildcard.settled(outboundLink("11." + i + ".0.1", SEEN));
+            wildcard.established(outboundLink("11." + i + ".0.1", SEEN));
         }
 
         String early = wildcard.source(Reachability.Kind.UNKNOWN, 9 * MINUTE).state();
@@ -277,10 +277,10 @@ class LocalAddressTest {
     @Test
     void singleInboundLinkProvesReachability() {
         for (int i = 1; i <= 4; i++) {
-            wildcard.settled(outboundLink("11." + i + ".0.1", SEEN));
+            wildcard.established(outboundLink("11." + i + ".0.1", SEEN));
         }
         Session inbound = link(new LinkId(Direction.INBOUND, 1), "11.9.0.1", "");
-        wildcard.settled(inbound);
+        wildcard.established(inbound);
         wildcard.lost(inbound);
 
         assertThat(wildcard.source(Reachability.Kind.UNKNOWN, 60 * MINUTE).state())
@@ -293,12 +293,12 @@ class LocalAddressTest {
     void movedPeerKeepsItsAddressUntilAnotherOneIsSeen() {
         wildcard.trackerSaw("http://tracker.example", "tracker", SEEN);
         Session before = outboundLink("11.1.0.1", SEEN);
-        wildcard.settled(before);
+        wildcard.established(before);
 
         wildcard.lost(before);
         wildcard.moved();
         List<Endpoint> alone = wildcard.advertised();
-        wildcard.settled(outboundLink("11.2.0.1", ELSEWHERE));
+        wildcard.established(outboundLink("11.2.0.1", ELSEWHERE));
 
         assertThat(alone).isEqualTo(FOUND);
         assertThat(wildcard.advertised()).containsExactly(at(ELSEWHERE, PORT));

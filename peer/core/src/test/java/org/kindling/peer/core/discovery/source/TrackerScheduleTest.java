@@ -329,7 +329,9 @@ class TrackerScheduleTest {
         }
 
         assertThat(facts(TrackerFact.Asked.class, seen)).isNotEmpty().noneMatch(TrackerFact.Asked::isNeeded);
-        assertThat(fixture.sessions.settled()).filteredOn(Session::isOutbound).hasSize(16);
+        assertThat(fixture.sessions.established())
+                .filteredOn(Session::isOutbound)
+                .hasSize(16);
     }
 
     @Test

@@ -89,7 +89,7 @@ class StandInTest {
 
     /** The peer has had inbound links for an hour, and its tracker has just failed. */
     private void becomeEligible(DiscoveryFixture fixture) {
-        localAddress.settled(fixture.connectInbound(peer(100)));
+        localAddress.established(fixture.connectInbound(peer(100)));
         fixture.now += HOUR;
         silent(fixture).begin();
     }
@@ -186,7 +186,7 @@ class StandInTest {
         DiscoveryFixture fixture = fixture(TrackerService.STANDBY, remembered(peers(3)));
         fixture.now += HOUR;
         silent(fixture).begin();
-        localAddress.settled(fixture.connectInbound(peer(100)));
+        localAddress.established(fixture.connectInbound(peer(100)));
 
         assertThat(stoodIn(run(fixture, HOUR - MINUTE))).isEmpty();
         assertThat(stoodIn(run(fixture, 2 * MINUTE))).containsExactly(true);
@@ -195,7 +195,7 @@ class StandInTest {
     @Test
     void peerWithoutAConfiguredTrackerNeverServes() {
         DiscoveryFixture fixture = new DiscoveryFixture(3, List.of(), remembered(peers(3)));
-        localAddress.settled(fixture.connectInbound(peer(100)));
+        localAddress.established(fixture.connectInbound(peer(100)));
 
         assertThat(run(fixture, 2 * HOUR)).isEmpty();
     }

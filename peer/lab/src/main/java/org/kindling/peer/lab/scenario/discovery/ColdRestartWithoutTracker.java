@@ -37,7 +37,7 @@ public final class ColdRestartWithoutTracker extends Scenario {
         Crashes.ofAll(run.simulation());
         Map<Integer, List<BlockHeader>> onDisk = new TreeMap<>();
         for (LabPeer peer : run.simulation().peers()) {
-            onDisk.put(peer.index(), peer.disk().recoveredState().headers());
+            onDisk.put(peer.index(), peer.disk().storedState().headers());
         }
         run.simulation().run(OUTAGE);
         Crashes.shuffledStopped(run.simulation()).forEach(run.simulation()::start);

@@ -110,7 +110,7 @@ public final class RestartEclipse extends Scenario {
     }
 
     private static void measureBook(ScenarioRun run, LabPeer victim, SybilPeers attackers) {
-        List<SavedPeer> book = victim.disk().recoveredState().addressBook().peers();
+        List<SavedPeer> book = victim.disk().storedState().addressBook().peers();
         long known =
                 book.stream().filter(peer -> attackers.contains(peer.node())).count();
         List<SavedPeer> tried =
@@ -126,7 +126,7 @@ public final class RestartEclipse extends Scenario {
     }
 
     private static List<NodeId> anchors(LabPeer victim) {
-        return victim.disk().recoveredState().addressBook().peers().stream()
+        return victim.disk().storedState().addressBook().peers().stream()
                 .filter(SavedPeer::isAnchor)
                 .map(SavedPeer::node)
                 .toList();

@@ -31,7 +31,7 @@ public final class ValidatorsRestart extends Scenario {
         PeerView.Finality before = Slots.latest(run);
         Crashes.ofAll(simulation);
         for (LabPeer peer : simulation.peers()) {
-            run.expect(peer.disk().recoveredState().snapshot().isPresent(), peer + " has written no snapshot");
+            run.expect(peer.disk().storedState().snapshot().isPresent(), peer + " has written no snapshot");
         }
         simulation.run(Slots.of(3));
 

@@ -159,7 +159,7 @@ public final class SimulatedPayments implements StepListener {
         }
         Hash pending = payer.pending;
         payer.pending = null;
-        if (peer.disk().recoveredState().ownTransactions().stream()
+        if (peer.disk().storedState().ownTransactions().stream()
                 .anyMatch(transaction -> transaction.id().equals(pending))) {
             payer.acknowledged++;
         }

@@ -192,7 +192,7 @@ public final class FinalityAnswers {
             case LEAK ->
                 "finality resumes when enough validators are online again, or when the offline ones have lost enough weight";
             case OPERATOR ->
-                "finality resumes when enough validators are online again, or when the operators declare the others permanently offline";
+                "finality resumes when enough validators are online again, or when the arbiters declare the others permanently offline";
         };
     }
 }

@@ -96,7 +96,7 @@ final class SettledTransactions {
         }
         if (base.isEmpty() || !base.equals(entry.earlier())) {
             settledBefore = new HashSet<>();
-        } else if (baseHeight.isAbove(entry.settled())) {
+        } else if (baseHeight.isAbove(entry.finalHeight())) {
             return;
         }
         startAt(entry.snapshot());

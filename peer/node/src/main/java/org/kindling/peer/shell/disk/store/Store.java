@@ -16,10 +16,10 @@ import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
 import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
@@ -136,14 +136,14 @@ public final class Store implements Closeable {
     }
 
     /** Reads the data of the previous run; must be called before anything is written. */
-    public RecoveredState recoveredState() throws IOException {
+    public StoredState storedState() throws IOException {
         Optional<Snapshot> snapshot = new LongReplay(spec, blocks, snapshotStore, reports)
                 .run(snapshotStore.newest(blocks.headers(), blocks.frozen()));
         List<Transaction> transactions = own.transactions();
         snapshot.ifPresent(newest -> settled.note(newest, transactions));
         List<DroppedTransaction> droppedBefore = savedDropped();
         settled.dropped(droppedBefore);
-        return new RecoveredState(
+        return new StoredState(
                 blocks.headers(),
                 snapshot,
                 transactions,
@@ -152,7 +152,7 @@ public final class Store implements Closeable {
                 own.lastSigned(),
                 own.lastFinal(),
                 own.takeCertificates(),
-                RecoveredState.Signatures.ON_DISK,
+                StoredState.Signatures.ON_DISK,
                 droppedBefore,
                 savedProposals());
     }

@@ -25,7 +25,7 @@ final class AppendProcess {
         Path path = Path.of(arguments[0]);
         try (PeerFiles directory = PeerFiles.open(path, report -> out.println("report " + report.line()));
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
-            List<BlockHeader> headers = store.recoveredState().headers();
+            List<BlockHeader> headers = store.storedState().headers();
             Hash tip = headers.isEmpty()
                     ? TestBlocks.GENESIS
                     : headers.get(headers.size() - 1).id();

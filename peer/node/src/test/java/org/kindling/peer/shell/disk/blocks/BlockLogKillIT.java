@@ -95,7 +95,7 @@ final class BlockLogKillIT {
                 promised.stream().map(TestBlocks::transaction).toList();
         try (PeerFiles peer = PeerFiles.open(directory.resolve("peer"), reports);
                 Store store = peer.store(TestBlocks.SPEC, Runnable::run)) {
-            List<BlockHeader> headers = store.recoveredState().headers();
+            List<BlockHeader> headers = store.storedState().headers();
             assertThat(headers.size()).isGreaterThanOrEqualTo(promised.get(promised.size() - 1));
             Hash parent = TestBlocks.GENESIS;
             for (long height = 1; height <= headers.size(); height++) {
@@ -104,9 +104,8 @@ final class BlockLogKillIT {
                         .contains(expected);
                 parent = expected.id();
             }
-            assertThat(store.recoveredState().ownTransactions()).containsSubsequence(promises);
-            assertThat(store.recoveredState().recordSequence())
-                    .isGreaterThanOrEqualTo(promised.get(promised.size() - 1));
+            assertThat(store.storedState().ownTransactions()).containsSubsequence(promises);
+            assertThat(store.storedState().recordSequence()).isGreaterThanOrEqualTo(promised.get(promised.size() - 1));
             assertThat(store.index().follow(parent, Integer.MAX_VALUE)).isTrue();
             assertThat(store.index().height().value()).isEqualTo(headers.size());
         }

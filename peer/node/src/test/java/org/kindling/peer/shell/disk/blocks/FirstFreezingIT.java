@@ -87,7 +87,7 @@ final class FirstFreezingIT {
         try (PeerFiles home = PeerFiles.open(directory, reports)) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
-                Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.recoveredState());
+                Chain chain = new Chain(spec, Limits.standard(), store.archive(), store.storedState());
 
                 assertThat(chain.head().block()).isEqualTo(tip.id());
                 assertThat(store.archive().frozen().height()).isGreaterThan(BLOCKS - 2_000L);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.storage.RecoveredState;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.shell.disk.LongChain;
 import org.kindling.peer.shell.disk.store.PeerFiles;
@@ -68,7 +68,7 @@ final class LongReplayTest {
         try (PeerFiles home = PeerFiles.open(directory, report -> {})) {
             NetworkSpec spec = home.networkSpec().orElseThrow();
             try (Store store = home.store(spec, Runnable::run)) {
-                RecoveredState recovered = store.recoveredState();
+                StoredState recovered = store.storedState();
                 assertThat(recovered.snapshot()).isPresent();
                 return new Chain(spec, Limits.standard(), store.archive(), recovered).head();
             }

@@ -167,7 +167,7 @@ final class NewerFormatTest {
 
         try (PeerFiles directory = PeerFiles.open(path, reports);
                 Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
-            assertThat(store.recoveredState().headers())
+            assertThat(store.storedState().headers())
                     .isEqualTo(chain.stream().map(Block::header).toList());
             assertThat(store.archive().block(chain.get(2).id())).contains(chain.get(2));
         }

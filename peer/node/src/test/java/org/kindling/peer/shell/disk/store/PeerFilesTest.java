@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
-import org.kindling.peer.boundary.storage.RecoveredState;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.RecordedReports;
@@ -93,7 +93,7 @@ final class PeerFilesTest {
         SavedAddressBook book = book(remembered(true), remembered(false));
         try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
-            assertThat(store.recoveredState()).isEqualTo(RecoveredState.nothing());
+            assertThat(store.storedState()).isEqualTo(StoredState.nothing());
             store.persistAll(List.of(
                     List.of(new StoredEntry.CheckedBlock(chain.get(0)), new StoredEntry.OwnTransaction(own)),
                     List.of(new StoredEntry.CheckedBlock(chain.get(1)), new StoredEntry.RecordSequence(4))));
@@ -103,8 +103,8 @@ final class PeerFilesTest {
 
         try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
-            assertThat(store.recoveredState())
-                    .isEqualTo(new RecoveredState(
+            assertThat(store.storedState())
+                    .isEqualTo(new StoredState(
                             chain.stream().map(Block::header).toList(),
                             Optional.empty(),
                             List.of(own),
@@ -124,7 +124,7 @@ final class PeerFilesTest {
                 Store store = store(directory, TestBlocks.SPEC)) {
             store.persist(List.of(new StoredEntry.OwnTransaction(used), new StoredEntry.OwnTransaction(waiting)));
             store.persist(List.of(usedUpTo(used, 1_000)));
-            afterOne = store.recoveredState().ownTransactions();
+            afterOne = store.storedState().ownTransactions();
 
             store.persist(List.of(usedUpTo(used, 2_000)));
         }
@@ -132,7 +132,7 @@ final class PeerFilesTest {
         assertThat(afterOne).containsExactly(used, waiting);
         try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
-            assertThat(store.recoveredState().ownTransactions()).containsExactly(waiting);
+            assertThat(store.storedState().ownTransactions()).containsExactly(waiting);
         }
     }
 
@@ -159,7 +159,7 @@ final class PeerFilesTest {
 
         try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
-            assertThat(store.recoveredState().ownTransactions()).containsExactlyElementsOf(open);
+            assertThat(store.storedState().ownTransactions()).containsExactlyElementsOf(open);
         }
     }
 
@@ -177,7 +177,7 @@ final class PeerFilesTest {
 
         try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
-            assertThat(store.recoveredState()).isEqualTo(RecoveredState.nothing());
+            assertThat(store.storedState()).isEqualTo(StoredState.nothing());
         }
     }
 
@@ -205,11 +205,11 @@ final class PeerFilesTest {
             }
             Snapshot ofAnotherBranch = usedUpTo(own, 6_000).snapshot();
             store.persist(List.of(new StoredEntry.StateSnapshot(ofAnotherBranch, Optional.empty(), Height.of(5_000))));
-            assertThat(store.recoveredState().ownTransactions()).containsExactly(own);
+            assertThat(store.storedState().ownTransactions()).containsExactly(own);
 
             store.persist(List.of(usedUpTo(own, 7_000)));
 
-            assertThat(store.recoveredState().ownTransactions()).isEmpty();
+            assertThat(store.storedState().ownTransactions()).isEmpty();
         }
     }
 
@@ -226,7 +226,7 @@ final class PeerFilesTest {
 
         try (PeerFiles directory = open();
                 Store store = store(directory, TestBlocks.SPEC)) {
-            RecoveredState recovered = store.recoveredState();
+            StoredState recovered = store.storedState();
             assertThat(recovered.ownTransactions()).isEmpty();
             assertThat(recovered.dropped()).containsExactly(dropped);
         }

@@ -107,7 +107,7 @@ final class StalledLedgerTest {
     @Test
     void aStartReadsOnlyTheNewestBlocksAndFinalityResumesOnThem() throws IOException {
         try (Ledger peer = new Ledger(data())) {
-            assertThat(peer.store.recoveredState().headers()).hasSize(OUR_HEIGHT - FROZEN);
+            assertThat(peer.store.storedState().headers()).hasSize(OUR_HEIGHT - FROZEN);
             assertThat(peer.lastFinal.slot().value()).isLessThan(TRUNK);
             assertFollows(peer, ours);
 
@@ -129,9 +129,9 @@ final class StalledLedgerTest {
             assertFollows(peer, theirs);
         }
         try (Ledger peer = new Ledger(data())) {
-            assertThat(peer.store.recoveredState().headers()).hasSize(THEIR_HEIGHT - FrozenPage.BLOCKS);
+            assertThat(peer.store.storedState().headers()).hasSize(THEIR_HEIGHT - FrozenPage.BLOCKS);
             assertThat(peer.store
-                            .recoveredState()
+                            .storedState()
                             .snapshot()
                             .orElseThrow()
                             .height()
@@ -346,7 +346,7 @@ final class StalledLedgerTest {
         Ledger(Path data) throws IOException {
             PrivateFiles.createDirectory(data);
             store = Store.open(data, SPEC, new Store.World(StalledLedgerTest.this::open, Runnable::run, reports));
-            chain = new Chain(SPEC, ChainFixture.limits(), store.archive(), store.recoveredState());
+            chain = new Chain(SPEC, ChainFixture.limits(), store.archive(), store.storedState());
             lastFinal = chain.votesInBlocks().finalised();
             justified = chain.votesInBlocks().justified();
             chain.startForkChoiceAt(justified, justified.slot());
@@ -393,7 +393,7 @@ final class StalledLedgerTest {
             List<StoredEntry> entries = new ArrayList<>();
             unwritten.forEach(block -> entries.add(new StoredEntry.CheckedBlock(block)));
             entries.add(new StoredEntry.FinalCheckpoint(new LastFinal(lastFinal, Optional.empty())));
-            chain.snapshotDue().ifPresent(snapshot -> entries.add(new StoredEntry.StateSnapshot(snapshot)));
+            chain.stateFileDue().ifPresent(snapshot -> entries.add(new StoredEntry.StateSnapshot(snapshot)));
             store.persist(entries);
             unwritten.forEach(block -> chain.persisted(block.id()));
             unwritten.clear();

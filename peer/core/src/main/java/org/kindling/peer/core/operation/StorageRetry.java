@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Block;
  * disk without a manual restart. A log whose sync failed refuses all later writes by itself, so a retry cannot
  * hide a loss.
  */
-public final class StorageRecovery {
+public final class StorageRetry {
     /** Well within the ten seconds after which a disk with free space must be in use again. */
     private static final long RETRY_MILLIS = 5_000;
 
@@ -33,7 +33,7 @@ public final class StorageRecovery {
     private long retryAtMillis = Long.MAX_VALUE;
     private boolean isBroken;
 
-    public StorageRecovery(OwnRecord ownRecord, PendingOperations operations, Outbox out) {
+    public StorageRetry(OwnRecord ownRecord, PendingOperations operations, Outbox out) {
         this.ownRecord = ownRecord;
         this.operations = operations;
         this.out = out;

@@ -12,8 +12,8 @@ import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 
-/** How much of the best chain is settled, so that what it does to own transactions counts as irreversible. */
-public final class Settlement {
+/** How much of the best chain is final, so that what it does to own transactions counts as irreversible. */
+public final class FinalHeight {
     /** Without validators, a block with so many on top of it counts as final. */
     static final int DEPTH = 64;
 
@@ -24,18 +24,18 @@ public final class Settlement {
     private final Chain chain;
     private final Finality finality;
 
-    /** The snapshot by which the disk removes own transactions, once it is settled. */
+    /** The snapshot by which the disk removes own transactions, once it is final. */
     private @Nullable Hash base;
 
     private long baseHeight;
 
-    public Settlement(NetworkSpec spec, Chain chain, Finality finality) {
+    public FinalHeight(NetworkSpec spec, Chain chain, Finality finality) {
         this.spec = spec;
         this.chain = chain;
         this.finality = finality;
     }
 
-    /** Height of the last settled block. */
+    /** Height of the last final block. */
     long height() {
         if (!spec.voting().isOn()) {
             return Math.max(0, chain.height().value() - DEPTH);
@@ -58,11 +58,11 @@ public final class Settlement {
     /** The entry that writes this snapshot of the best chain. */
     public StoredEntry entry(Snapshot snapshot) {
         Optional<Hash> earlier = Optional.ofNullable(base).filter(chain::isOnBestChain);
-        long settled = height();
-        if (earlier.isEmpty() || baseHeight <= settled) {
+        long last = height();
+        if (earlier.isEmpty() || baseHeight <= last) {
             startAt(snapshot);
         }
-        return new StoredEntry.StateSnapshot(snapshot, earlier, Height.of(settled));
+        return new StoredEntry.StateSnapshot(snapshot, earlier, Height.of(last));
     }
 
     /** The latest final checkpoint on disk. */

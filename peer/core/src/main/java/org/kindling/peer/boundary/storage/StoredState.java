@@ -25,7 +25,7 @@ import org.kindling.protocol.ledger.Transaction;
  * @param proposals changes of the rules
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record RecoveredState(
+public record StoredState(
         List<BlockHeader> headers,
         Optional<Snapshot> snapshot,
         List<Transaction> ownTransactions,
@@ -53,7 +53,7 @@ public record RecoveredState(
         }
     }
 
-    public RecoveredState {
+    public StoredState {
         headers = List.copyOf(headers);
         ownTransactions = List.copyOf(ownTransactions);
         certificates = List.copyOf(certificates);
@@ -62,7 +62,7 @@ public record RecoveredState(
     }
 
     /** State without dropped submissions and proposals. */
-    public RecoveredState(
+    public StoredState(
             List<BlockHeader> headers,
             Optional<Snapshot> snapshot,
             List<Transaction> ownTransactions,
@@ -87,7 +87,7 @@ public record RecoveredState(
     }
 
     /** State with all signatures of the local validator key. */
-    public RecoveredState(
+    public StoredState(
             List<BlockHeader> headers,
             Optional<Snapshot> snapshot,
             List<Transaction> ownTransactions,
@@ -109,7 +109,7 @@ public record RecoveredState(
     }
 
     /** State without certificates. */
-    public RecoveredState(
+    public StoredState(
             List<BlockHeader> headers,
             Optional<Snapshot> snapshot,
             List<Transaction> ownTransactions,
@@ -121,8 +121,8 @@ public record RecoveredState(
     }
 
     /** This state with another record of what the local validator key has signed. */
-    public RecoveredState with(LastSigned otherSigned, Signatures otherSignatures) {
-        return new RecoveredState(
+    public StoredState with(LastSigned otherSigned, Signatures otherSignatures) {
+        return new StoredState(
                 headers,
                 snapshot,
                 ownTransactions,
@@ -137,8 +137,8 @@ public record RecoveredState(
     }
 
     /** State of a first run. */
-    public static RecoveredState nothing() {
-        return new RecoveredState(
+    public static StoredState nothing() {
+        return new StoredState(
                 List.of(),
                 Optional.empty(),
                 List.of(),

@@ -48,6 +48,7 @@ public record NetworkAnswer(
      * @deprecated ask for the feature: {@link #canChangeKeys}, {@link #expiresByTime} or {@link #hasReferences}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public boolean hasSecondRules() {
         return canChangeKeys();
     }

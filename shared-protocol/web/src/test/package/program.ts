@@ -1,5 +1,6 @@
 // A program that uses the packed package; .ci/package compiles, bundles and runs it.
 import {Client, Key, KindlingError, Outbox, hex, keyOfWords, newWords, parseAmount, signedAsync} from 'kindling-client';
+import {decode, encode} from 'kindling-client';
 import type {Entry, Message, ProvenTransaction, Saved, Store, Unit} from 'kindling-client';
 
 /** Only compiled. */
@@ -10,6 +11,10 @@ export async function shop(saved: Saved, key: Key, store: Store, body: Message):
   await outbox.flush((final: ProvenTransaction) => final.cursor.length);
   await client.submit(await signedAsync({body}, key));
   for await (const {id} of client.watch({after: '0', signal: new AbortController().signal})) id satisfies string;
+  // As in earlier releases, a message has any field.
+  decode(String('Charter'), encode('Charter', client.charter)).rules.voting.slotMillis satisfies number;
+  client.charter.rules.voting.slotMillis satisfies number;
+  await client.submit(body);
   // @ts-expect-error An amount is a number.
   await client.pay('address', '25.50');
   return store.read();

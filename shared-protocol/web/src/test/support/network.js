@@ -39,7 +39,7 @@ export class Network {
 
   /** @param {import('kindling-client').Key} [key] */
   client(key) {
-    return new Client(this.ledger.saved(URLS), {key, patienceMillis: 0});
+    return new Client(this.ledger.saved(URLS), {key, timeoutMillis: 0});
   }
 
   /** @param {number} millis */

@@ -19,7 +19,7 @@ export const equal = (a, b) => a.length === b.length && a.every((byte, i) => byt
 /** @type {(text: string) => Uint8Array} */
 export const utf8 = text => new TextEncoder().encode(text);
 
-/** @type {(bytes: Uint8Array) => string} */
+/** @type {(bytes: Uint8Array | number[]) => string} */
 export const hex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
 
 /** @type {(text: string) => Uint8Array} */

@@ -1,7 +1,7 @@
 // A client that verifies what peers answer, and moves to another one when a peer dies, lies or lags.
 import {addressOf, addressText, entries, parseAddress} from './addresses.js';
 import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
-import {decode, encode} from './codec.js';
+import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {credentialOf, missingSignatures, parseLink, signedAsync, transactionId} from './messages.js';
 import {Peers, isRefusal} from './peers.js';
@@ -10,7 +10,7 @@ import {accountIn, hasFeature, stateOf} from './state.js';
 import {checkedReference} from './text.js';
 import {pause, unlessAborted, within} from './waiting.js';
 
-/** @typedef {import('./codec.js').Message} Message */
+/** @import {Fields} from './schema.js' */
 /** @typedef {import('./peers.js').Peer} Peer */
 /** @typedef {import('./proofs.js').Proven} Proven */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
@@ -19,13 +19,14 @@ import {pause, unlessAborted, within} from './waiting.js';
  * @typedef {object} Options
  * @property {import('./keys.js').Key} [key] signs transactions, and signs in to a private network
  * @property {Uint8Array} [account] the first key of the account for which it signs, if that is not its own
- * @property {Message} [credential] its use of an invitation; {@link Client.connect} takes it from the link
- * @property {number} [patienceMillis] how long a call tries the peers; 30 seconds by default
+ * @property {Fields<'Credential'>} [credential] its use of an invitation; {@link Client.connect} takes it from the link
+ * @property {number} [timeoutMillis] how long a call tries the peers; 30 seconds by default
+ * @property {number} [patienceMillis] its earlier name
  */
 
 export const ACCOUNTS_MAX = 63;
 export const TRANSACTIONS_MAX = 32;
-const PATIENCE_MILLIS = 30_000;
+const TIMEOUT_MILLIS = 30_000;
 export const VALID_MILLIS = 7 * 86_400_000;
 const CLOCK_ERROR_MILLIS = 120_000;
 const LAG_CHECKPOINTS = 16;
@@ -43,6 +44,9 @@ export function compareCursors(a, b) {
  * @param {Record<string, string>} query
  */
 const proofPath = query => `/v1/proof?${new URLSearchParams({...query, with: 'evidence', time: String(Date.now())})}`;
+
+/** @param {Options} options */
+const timeoutOf = options => options.timeoutMillis ?? options.patienceMillis ?? TIMEOUT_MILLIS;
 
 export class Client {
   #options;
@@ -78,8 +82,8 @@ export class Client {
     const peers = new Peers(link.peers, {...all, fingerprint});
     const known = {trust: link.electorate && {electorate: hex(link.electorate), slot: link.slot}};
     const {charter, trust} = await peers.any(
-      async peer => verifyProof(await peer.bytes(proofPath({since: link.slot})), fingerprint, known),
-      options.patienceMillis ?? PATIENCE_MILLIS
+      async peer => verifyProof(await peer.bytes(proofPath({since: String(link.slot)})), fingerprint, known),
+      timeoutOf(options)
     );
     checkPeriod(charter, link.slot);
     const client = new Client({fingerprint, peers: [], charter: base64(encode('Charter', charter)), trust}, all);
@@ -109,7 +113,7 @@ export class Client {
    * @param {(peer: Peer) => Promise<T>} call
    */
   ask(call) {
-    return this.peers.any(call, this.#options.patienceMillis ?? PATIENCE_MILLIS);
+    return this.peers.any(call, timeoutOf(this.#options));
   }
 
   /**
@@ -152,7 +156,7 @@ export class Client {
     );
     if (proven.trust.slot >= this.#trust.slot) this.#trust = proven.trust;
     if (proven.isFinal && addresses.length) {
-      const {slotMillis: slot, checkpointSlots} = charter.rules.voting;
+      const {slotMillis: slot, checkpointSlots} = present(charter.rules.voting);
       const ageMax = stateOf(proven).idleMillis() + LAG_CHECKPOINTS * checkpointSlots * slot + CLOCK_ERROR_MILLIS;
       check(
         Date.now() - proven.timeMillis <= ageMax,
@@ -188,18 +192,18 @@ export class Client {
 
   /**
    * A transaction body with the lowest fee, valid for seven days.
-   * @param {Message} payload such as `{notarisation: hash}`
+   * @param {Partial<Fields<'Body'>>} payload such as `{notarisation: hash}`
    * @param {Uint8Array} sender the first key of the account
-   * @returns {Promise<Message>} its nonce is the next one by the word of a peer
+   * @returns {Promise<Fields<'Body'>>} its nonce is the next one by the word of a peer
    */
   async draft(payload, sender) {
     const {network, rules} = this.charter;
     const {header} = await this.prove([]);
     const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
-    const isFree = ['join', 'memberChange', 'rename', 'recoverKeys'].some(kind => payload[kind]);
+    const isFree = payload.join || payload.memberChange || payload.rename || payload.recoverKeys;
     const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
     const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
-    const interval = rules.proofOfWork?.blockIntervalMillis ?? rules.voting.slotMillis;
+    const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
     const body = {
       ...payload,
       network,
@@ -219,7 +223,7 @@ export class Client {
 
   /**
    * Hands a signed transaction to a peer, which answers once it is on its disk. Repeating that is safe.
-   * @param {Message} transaction
+   * @param {import('./messages.js').Signable} transaction
    */
   async submit(transaction) {
     await this.ask(peer => peer.json('/v1/txs', {transaction: base64(encode('Transaction', transaction))}));
@@ -228,7 +232,7 @@ export class Client {
 
   /**
    * Signs once and submits; await each call before the next. An `Outbox` also survives restarts and lost answers.
-   * @param {Message} payload
+   * @param {Partial<Fields<'Body'>>} payload
    * @returns {Promise<string>} the id
    */
   async send(payload) {
@@ -241,7 +245,7 @@ export class Client {
 
   /** Makes the key a member by the invitation in the link. */
   join() {
-    check(this.#options.credential, 'no-invitation', 'Connect with a key and a link that has an invitation.');
+    check(this.#options.credential, 'no-invitation', 'Connect with a key and a wallet link that has an invitation.');
     return this.send({join: this.#options.credential});
   }
 
@@ -311,7 +315,7 @@ export class Client {
   }
 }
 
-/** @type {(charter: Message, slot: number) => void} */
+/** @type {(charter: Fields<'Charter'>, slot: number) => void} */
 function checkPeriod(charter, slot) {
   check(
     !charter.rules.voting || Date.now() - slotMillis(charter, slot) <= TRUSTING_PERIOD_MILLIS,

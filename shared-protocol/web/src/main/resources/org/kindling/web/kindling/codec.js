@@ -3,6 +3,7 @@ import {concat, equal, utf8} from './bytes.js';
 import {check} from './errors.js';
 import {SCHEMA} from './schema.js';
 
+/** @import {Fields, Schema} from './schema.js' */
 /** @typedef {Record<string, any>} Message with the fields that schema.js lists */
 /** @typedef {{tag: number, name: string, type: string, isList: boolean}} Field */
 
@@ -26,6 +27,15 @@ const FIELDS = Object.fromEntries(
   ])
 );
 
+/**
+ * An optional field that this message must have. Its absence is a TypeError, like that of any other field.
+ * @type {<T>(field: T | undefined) => T}
+ */
+export function present(field) {
+  if (field === undefined) throw new TypeError('A field of a message is missing.');
+  return field;
+}
+
 /** @param {number} value */
 function varint(value) {
   check(Number.isSafeInteger(value) && value >= 0, 'out-of-range', `${value} is no whole number up to 2^53 - 1.`);
@@ -35,11 +45,16 @@ function varint(value) {
 }
 
 /**
- * @param {string} type
- * @param {Message} message
- * @returns {Uint8Array}
+ * @template {keyof Schema} Name
+ * @param {Name} type
+ * @param {Partial<Fields<Name>>} message
  */
 export function encode(type, message) {
+  return write(type, message);
+}
+
+/** @type {(type: string, message: Message) => Uint8Array} */
+function write(type, message) {
   const parts = [];
   for (const field of FIELDS[type]) {
     const given = message[field.name];
@@ -50,7 +65,7 @@ export function encode(type, message) {
       } else if (field.type in FIXED_SIZES) {
         parts.push(value);
       } else {
-        const bytes = field.type in FIELDS ? encode(field.type, value) : field.type === 'string' ? utf8(value) : value;
+        const bytes = field.type in FIELDS ? write(field.type, value) : field.type === 'string' ? utf8(value) : value;
         check(!Number(field.type) || bytes.length === Number(field.type), 'unreadable', UNREADABLE);
         parts.push(varint(bytes.length), bytes);
       }
@@ -61,14 +76,15 @@ export function encode(type, message) {
 
 /**
  * Refuses every encoding but the canonical one, so that hashes of the result are those of the bytes.
- * @param {string} type
+ * @template {keyof Schema} Name
+ * @param {Name} type
  * @param {Uint8Array} bytes
- * @returns {Message}
+ * @returns {Fields<Name>}
  */
 export function decode(type, bytes) {
   const message = read(type, bytes);
-  check(equal(encode(type, message), bytes), 'unreadable', UNREADABLE);
-  return message;
+  check(equal(write(type, message), bytes), 'unreadable', UNREADABLE);
+  return /** @type {Fields<Name>} */ (message);
 }
 
 /** @type {(type: string, bytes: Uint8Array) => Message} */

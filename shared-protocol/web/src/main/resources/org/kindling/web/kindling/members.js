@@ -2,6 +2,7 @@
 import {addressOf, entries} from './addresses.js';
 import {equal, fromHex, hex, random} from './bytes.js';
 import {ACCOUNTS_MAX} from './client.js';
+import {present} from './codec.js';
 import {check} from './errors.js';
 import {Key} from './keys.js';
 import {grantDigest} from './messages.js';
@@ -9,7 +10,7 @@ import {accountIn, hasFeature, stateOf} from './state.js';
 import {isSameName, shownName, storedName} from './text.js';
 
 /** @typedef {import('./client.js').Client} Client */
-/** @typedef {import('./codec.js').Message} Message */
+/** @import {Fields} from './schema.js' */
 /**
  * @typedef {object} Member
  * @property {string} key in hex
@@ -45,12 +46,12 @@ const plain = name =>
 /** @param {Member} member */
 const isPresent = member => member.role !== ROLES.none;
 
-/** @type {(rules: Message, member: Member) => boolean} */
+/** @type {(rules: Fields<'Spec'>, member: Member) => boolean} */
 const isFoundingAdmin = (rules, {key}) => (rules.membership?.admins ?? []).map(hex).includes(key);
 
 /**
  * Adds `isMachine`; docs/members.md states the rule.
- * @param {Message} rules of the network's charter
+ * @param {Fields<'Spec'>} rules of the network's charter
  * @param {Member[]} members
  * @returns {Member[]}
  */
@@ -94,7 +95,7 @@ export const namesake = (members, name, key) =>
 
 /**
  * The name that a transaction gives a key.
- * @type {(body: Message, key: Uint8Array) => string | undefined}
+ * @type {(body: Fields<'Body'>, key: Uint8Array) => string | undefined}
  */
 export function nameIn(body, key) {
   const joined = body.join && {key: body.sender, name: body.join.grant.content.name};
@@ -170,7 +171,7 @@ export function recipient(client, members, text) {
 /**
  * A WalletLink with what a client knows now.
  * @param {Client} client
- * @returns {Message}
+ * @returns {Fields<'WalletLink'>}
  */
 export function linkOf(client) {
   const {fingerprint, peers, trust} = client.save();
@@ -187,13 +188,13 @@ export function linkOf(client) {
  * @param {Client} client
  * @param {Key} admin
  * @param {{name: string, role: number, uses: number, validMillis: number}} terms
- * @returns {Promise<Message>} a WalletLink
+ * @returns {Promise<Fields<'WalletLink'>>} a WalletLink
  */
 export async function invite(client, admin, {name, role, uses, validMillis}) {
   const {network, rules} = client.charter;
   check(Number.isInteger(uses) && uses >= 1 && uses <= 10_000, 'bad-uses', 'An invitation admits 1 to 10000 members.');
   const {header} = await client.prove([]);
-  const interval = rules.proofOfWork?.blockIntervalMillis ?? rules.voting.slotMillis;
+  const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
   const last = hasFeature(header.version, 'expiry-by-time')
     ? Date.now() + validMillis
     : header.height + Math.ceil(validMillis / interval);

@@ -1,55 +1,57 @@
 // What is signed, and the texts in which links and half-signed messages travel between people.
 import {base64Url, concat, equal, fromBase64, hex, tagged} from './bytes.js';
-import {decode, encode} from './codec.js';
+import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {Key, areSigned} from './keys.js';
 import {candidates} from './mail.js';
 
-/** @typedef {import('./codec.js').Message} Message */
+/** @import {Fields} from './schema.js' */
+/** @typedef {Omit<Fields<'Transaction'>, 'approvals'> & Partial<Fields<'Transaction'>>} Signable */
 
-/** @param {Message} body */
+/** @param {Fields<'Body'>} body */
 export const transactionId = body => tagged('transaction', encode('Body', body));
 
-/** @param {Message} content */
+/** @param {Fields<'GrantContent'>} content */
 export const grantDigest = content => tagged('membership', [1], encode('GrantContent', content));
 
-/** @type {(content: Message, member: Uint8Array) => Uint8Array} */
+/** @type {(content: Fields<'GrantContent'>, member: Uint8Array) => Uint8Array} */
 export const useDigest = (content, member) => tagged('membership', [2], member, grantDigest(content));
 
-/** @param {Message} content */
+/** @param {Fields<'MemberChangeContent'>} content */
 export const changeDigest = content => tagged('membership', [3], encode('MemberChangeContent', content));
 
-/** @type {(approvals: Message[], added: Message) => Message[]} */
+/** @type {(approvals: Fields<'Approval'>[], added: Fields<'Approval'>) => Fields<'Approval'>[]} */
 const including = (approvals, added) =>
   [...approvals.filter(each => !equal(each.operator, added.operator)), added].sort((a, b) =>
     hex(a.operator) < hex(b.operator) ? -1 : 1
   );
 
-/** @type {(approvals: Message[], key: Key, digest: Uint8Array) => Message[]} */
+/** @type {(approvals: Fields<'Approval'>[], key: Key, digest: Uint8Array) => Fields<'Approval'>[]} */
 export const withApproval = (approvals, key, digest) => including(approvals, key.approve(digest));
 
-/** @type {(approvals: Message[], key: Key, digest: Uint8Array) => Promise<Message[]>} */
+/** @type {(approvals: Fields<'Approval'>[], key: Key, digest: Uint8Array) => Promise<Fields<'Approval'>[]>} */
 export const withApprovalAsync = async (approvals, key, digest) => including(approvals, await key.approveAsync(digest));
 
-/** @type {(transaction: Message, approval: Message) => Message} */
+/** @type {(transaction: Signable, approval: Fields<'Approval'>) => Signable} */
 const approved = ({body, approvals = []}, approval) =>
   body.signers ? {body, approvals: including(approvals, approval)} : {body, signature: approval.signature};
 
 /**
  * Adds the signature of a key. If the body names signers, the transaction may need more.
- * @type {(transaction: Message, key: Key) => Message}
+ * @type {(transaction: Signable, key: Key) => Signable}
  */
 export const signed = (transaction, key) => approved(transaction, key.approve(transactionId(transaction.body)));
 
 /**
  * As {@link signed}, with WebCrypto where it has Ed25519.
- * @type {(transaction: Message, key: Key) => Promise<Message>}
+ * @type {(transaction: Signable, key: Key) => Promise<Signable>}
  */
 export const signedAsync = async (transaction, key) =>
   approved(transaction, await key.approveAsync(transactionId(transaction.body)));
 
-/** @param {Message} transaction */
-export const missingSignatures = ({body, approvals}) => (body.signers ? body.signers.needed - approvals.length : 0);
+/** @param {Signable} transaction */
+export const missingSignatures = ({body, approvals = []}) =>
+  body.signers ? body.signers.needed - approvals.length : 0;
 
 /** @type {<T>(read: () => T) => T | undefined} */
 function unlessUnreadable(read) {
@@ -66,7 +68,7 @@ const withChecksum = content => concat([content, tagged('wallet-link', content).
 
 /**
  * @param {string} text with a link of `kindling wallet link` or `kindling invite create --phone`
- * @returns {Message} a WalletLink
+ * @returns {Fields<'WalletLink'>} a WalletLink
  */
 export function parseLink(text) {
   check(!/^\s*kindling:/.test(text), 'bad-link', 'This invitation is for a computer. Ask for one for a phone.');
@@ -78,31 +80,31 @@ export function parseLink(text) {
   throw new KindlingError('bad-link', 'This is no wallet link, or it was cut or changed.');
 }
 
-/** @type {(link: Message, page?: string) => string} */
+/** @type {(link: Fields<'WalletLink'>, page?: string) => string} */
 export const linkText = (link, page = `${link.peers[0]}/`) =>
   `${page}#join=${base64Url(withChecksum(encode('WalletLink', link)))}`;
 
 /**
  * How a key uses the invitation in a link. The result is always the same, which Safari's WebCrypto would not give.
- * @type {(link: Message, member: Uint8Array) => Message}
+ * @type {(link: Fields<'WalletLink'>, member: Uint8Array) => Fields<'Credential'>}
  */
 export function credentialOf({network, invitation}, member) {
-  const {seed, role, uses, last, name, approvals} = invitation;
+  const {seed, role, uses, last, name, approvals} = present(invitation);
   const key = new Key(seed);
-  const content = {network, invitation: key.publicKey, role, uses, last, name};
+  const content = /** @type {Fields<'GrantContent'>} */ ({network, invitation: key.publicKey, role, uses, last, name});
   return {grant: {content, approvals}, use: key.sign(useDigest(content, member))};
 }
 
-/** @param {Message} transaction that lacks signatures, for `kindling wallet cosign` or another wallet */
+/** @param {Signable} transaction that lacks signatures, for `kindling wallet cosign` or another wallet */
 export const requestText = transaction => `kindling-transaction:${base64Url(encode('Transaction', transaction))}`;
 
-/** @param {Message} change that lacks approvals, for `kindling member approve` or another wallet */
+/** @param {Fields<'MemberChange'>} change that lacks approvals, for `kindling member approve` or another wallet */
 export const decisionText = change => `kindling-decision:${base64Url(encode('MemberChange', change))}`;
 
 /**
  * Reads the first text of {@link requestText} or {@link decisionText} in a message whose signatures are right.
  * @param {string} text
- * @returns {Promise<{transaction?: Message, change?: Message}>}
+ * @returns {Promise<{transaction?: Fields<'Transaction'>, change?: Fields<'MemberChange'>}>}
  */
 export async function parseRequest(text) {
   let advice = 'Paste the whole text that begins with kindling-transaction: or kindling-decision:.';

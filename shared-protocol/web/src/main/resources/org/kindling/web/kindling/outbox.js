@@ -9,7 +9,8 @@ import {missingSignatures, signedAsync, transactionId} from './messages.js';
 import {isRefusal} from './peers.js';
 import {accountIn, expiryOf, isPast} from './state.js';
 
-/** @typedef {import('./codec.js').Message} Message */
+/** @import {Fields} from './schema.js' */
+/** @import {Message} from './codec.js' */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
 /** @typedef {(transaction: ProvenTransaction) => unknown} OnFinal */
 /**
@@ -52,7 +53,7 @@ const REASONS = {
   displaced: 'the account sent something else first'
 };
 
-/** @type {(entry: Entry) => Message} */
+/** @type {(entry: Entry) => Fields<'Transaction'>} */
 export const transactionOf = entry => decode('Transaction', fromBase64(entry.transaction));
 
 /** @param {Entry} entry */
@@ -64,13 +65,13 @@ const isSettled = entry => entry.state === 'expired' || Boolean(entry.isVoid);
 /** @type {(entry: Entry) => number} */
 const nonceOf = entry => transactionOf(entry).body.nonce;
 
-/** The payload of a body, as {@link Entry} has it before it is signed. @param {Message} body */
+/** The payload of a body, as {@link Entry} has it before it is signed. @param {Partial<Fields<'Body'>>} body */
 function unsigned(body) {
   const drafted = {network: undefined, branch: 0, sender: undefined, nonce: 0, fee: 0, expiry: 0, signers: undefined};
-  return base64(encode('Transaction', {body: {...body, ...drafted}}));
+  return base64(encode('Transaction', /** @type {Message} */ ({body: {...body, ...drafted}})));
 }
 
-/** @type {(entry: Entry, body: Message) => boolean} */
+/** @type {(entry: Entry, body: Partial<Fields<'Body'>>) => boolean} */
 const hasPayloadOf = (entry, body) => unsigned(transactionOf(entry).body) === unsigned(body);
 
 /** @type {(sender: Uint8Array, transaction: string) => Entry} */
@@ -102,7 +103,7 @@ export class Outbox {
   /**
    * Stores a payload; needs no connection. If it repeats a refused or unproven one that may still take effect, it takes
    * the place and the nonce of that one, so that only one of them counts.
-   * @param {Message} payload
+   * @param {Partial<Fields<'Body'>>} payload
    * @param {Uint8Array} [sender] the first key of the account
    * @param {string} [ticket] nothing is added while an entry has this one
    * @param {number} [seenNonce] the last known final nonce; without it, the clock tells which payments are later
@@ -122,7 +123,7 @@ export class Outbox {
     });
   }
 
-  /** @param {Message} transaction with all its signatures */
+  /** @param {import('./messages.js').Signable} transaction with all its signatures */
   addSigned(transaction) {
     const id = hex(transactionId(transaction.body));
     const added = {...newEntry(transaction.body.sender, base64(encode('Transaction', transaction))), id};
@@ -225,7 +226,7 @@ export class Outbox {
     }
   }
 
-  /** @param {Message} body */
+  /** @param {Fields<'Body'>} body */
   async #finalWithNonce({sender, nonce}) {
     for await (const sent of this.#sentBy(sender)) {
       if (sent.body.nonce <= nonce) return sent.body.nonce === nonce ? sent : undefined;

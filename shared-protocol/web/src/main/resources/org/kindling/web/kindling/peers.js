@@ -9,7 +9,7 @@ import {pause, unlessAborted, unreachable, within} from './waiting.js';
  * @property {string} fingerprint
  * @property {import('./keys.js').Key} [key]
  * @property {Uint8Array} [account] the first key of a member's account for which the key signs
- * @property {import('./codec.js').Message} [credential] its use of an invitation, until it is a member
+ * @property {import('./schema.js').Fields<'Credential'>} [credential] its use of an invitation, until it is a member
  */
 
 const PEERS_MAX = 16;
@@ -197,11 +197,11 @@ export class Peers {
    * Tries one peer after the other, for at least one round.
    * @template T
    * @param {(peer: Peer) => Promise<T>} call
-   * @param {number} patienceMillis
+   * @param {number} timeoutMillis
    * @returns {Promise<T>}
    */
-  async any(call, patienceMillis) {
-    const end = Date.now() + patienceMillis;
+  async any(call, timeoutMillis) {
+    const end = Date.now() + timeoutMillis;
     for (let wait = 100; ; wait = Math.min(2 * wait, 2_000)) {
       /** @type {unknown[]} */
       const errors = [];

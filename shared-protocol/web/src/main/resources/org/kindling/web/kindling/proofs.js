@@ -1,11 +1,11 @@
 // Verifies proofs of accounts and transactions by the rules in docs/protocol/proofs.md.
 import {bigEndian, equal, hex, sha256, tagged} from './bytes.js';
-import {decode, encode} from './codec.js';
+import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {transactionId} from './messages.js';
 import {afterCertificate, afterRecovery, blockId, checkTrue, checkTrusted, trustInFounders} from './validators.js';
 
-/** @typedef {import('./codec.js').Message} Message */
+/** @import {Fields} from './schema.js' */
 /** @typedef {import('./validators.js').Trust} Trust */
 /** @typedef {{balance: number, nonce: number}} Account */
 /**
@@ -13,13 +13,13 @@ import {afterCertificate, afterRecovery, blockId, checkTrue, checkTrusted, trust
  * @property {string} id
  * @property {string} cursor its position, `HEIGHT.INDEX`
  * @property {number} timeMillis of its block
- * @property {Message} body with `sender`, `fee`, and one payload such as `transfer` or `notarisation`
+ * @property {Fields<'Body'>} body with `sender`, `fee`, and one payload such as `transfer` or `notarisation`
  */
 /**
  * @typedef {object} Proven
- * @property {Message} charter
+ * @property {Fields<'Charter'>} charter
  * @property {Trust} trust for later proofs
- * @property {Message} header of the block as of which all holds
+ * @property {Fields<'Header'>} header of the block as of which all holds
  * @property {boolean} isFinal false without validators: then the block may be of any chain
  * @property {number} timeMillis when that block was the latest
  * @property {Map<string, Account>} accounts by address in hex
@@ -29,13 +29,13 @@ import {afterCertificate, afterRecovery, blockId, checkTrue, checkTrusted, trust
 /** How long validators are taken not to sign a second history after they were last seen in office. */
 export const TRUSTING_PERIOD_MILLIS = 400 * 86_400_000;
 
-/** @param {Message} charter */
+/** @param {Fields<'Charter'>} charter */
 export const fingerprintOf = charter => hex(tagged('fingerprint', encode('Charter', charter)));
 
-/** @type {(charter: Message, slot: number) => number} */
+/** @type {(charter: Fields<'Charter'>, slot: number) => number} */
 export const slotMillis = ({rules}, slot) => rules.genesisTimeMillis + slot * (rules.voting?.slotMillis ?? 0);
 
-/** @type {(root: Uint8Array, path: Message) => Account} */
+/** @type {(root: Uint8Array, path: Fields<'AccountPath'>) => Account} */
 function accountAt(root, {address, siblings, end}) {
   const key = tagged('state-key', address);
   const endKey = end ? tagged('state-key', end.address) : key;
@@ -70,7 +70,7 @@ function rootAbove(hash, {leaf, index, size, siblings}) {
     : hash([1], sibling, rootAbove(hash, {...lower, index: index - split, size: size - split}));
 }
 
-/** @type {(charter: Message, last: Message, inclusion: Message) => ProvenTransaction} */
+/** @type {(charter: Fields<'Charter'>, last: Fields<'Header'>, inclusion: Fields<'Inclusion'>) => ProvenTransaction} */
 function transactionBelow(charter, last, {body, index, siblings, header, history}) {
   const id = transactionId(body);
   checkTrue(equal(body.network, charter.network));
@@ -91,26 +91,26 @@ function transactionBelow(charter, last, {body, index, siblings, header, history
 
 /**
  * Checks the evidence of a recovery against the latest certificate that trusted validators have signed.
- * @type {(charter: Message, anchor: Message | undefined, step: Message) => void}
+ * @type {(charter: Fields<'Charter'>, anchor: Fields<'Certified'> | undefined, step: Fields<'Recovered'>) => void}
  */
 function checkEvidence(charter, anchor, {recovery, joins, finality}) {
   if (!joins.length && !finality) return;
   const {slot} = recovery.content.lastFinal;
   checkTrusted(anchor && anchor.certificate.content.source.slot === slot);
-  checkTrue(!finality || equal(tagged('finality', finality), anchor.target.ballot.finality));
+  checkTrue(!finality || equal(tagged('finality', finality), present(anchor.target.ballot).finality));
   for (const join of joins) {
     // The ancestors of the target are final up to the slot of the source.
     checkTrue(transactionBelow(charter, anchor.target, join).timeMillis < slotMillis(charter, slot + 1));
   }
 }
 
-/** @type {(charter: Message, trust: Trust, proof: Message) => Promise<Trust>} */
+/** @type {(charter: Fields<'Charter'>, trust: Trust, proof: Fields<'Proof'>) => Promise<Trust>} */
 async function followed(charter, trust, {steps, finality, header}) {
   if (!charter.rules.voting) {
     checkTrue(!finality && !steps.length);
     return trust;
   }
-  const {source} = finality.certificate.content;
+  const {source} = present(finality).certificate.content;
   checkTrue(equal(source.block, blockId(header)));
   let anchor;
   let lacksJoin = false;
@@ -119,22 +119,24 @@ async function followed(charter, trust, {steps, finality, header}) {
       if (certified.certificate.content.source.slot >= trust.slot) anchor = certified;
       trust = await afterCertificate(charter, trust, certified, lacksJoin);
     } else {
-      if (recovered.recovery.content.lastFinal.slot >= trust.slot) checkEvidence(charter, anchor, recovered);
+      const step = present(recovered);
+      if (step.recovery.content.lastFinal.slot >= trust.slot) checkEvidence(charter, anchor, step);
       // An unproven recovery has no effect; the later certificates may not need it.
-      const next = await afterRecovery(charter, trust, recovered);
+      const next = await afterRecovery(charter, trust, step);
       lacksJoin ||= !next;
       trust = next ?? trust;
     }
   }
   check(source.slot >= trust.slot, 'stale', 'The proof is older than one that was verified before.');
-  return afterCertificate(charter, trust, finality, lacksJoin);
+  return afterCertificate(charter, trust, present(finality), lacksJoin);
 }
 
 /**
  * Checks every part of a proof, without a peer. The caller checks that it contains what it asked for.
  * @param {Uint8Array} bytes a file of `kindling prove`, or an answer of `/v1/proof`
  * @param {string} fingerprint of the network, in hex, from a trusted source
- * @param {{charter?: Message, trust?: Trust}} [known] from earlier proofs; by default the founders are trusted
+ * @param {{charter?: Fields<'Charter'>, trust?: Trust}} [known] from earlier proofs; by default the founders are
+ *     trusted
  * @returns {Promise<Proven>}
  */
 export async function verifyProof(bytes, fingerprint, known = {}) {
@@ -162,10 +164,8 @@ export async function verifyProof(bytes, fingerprint, known = {}) {
       header,
       isFinal,
       timeMillis: isFinal ? slotMillis(charter, trust.slot) : header.timeMillis,
-      accounts: new Map(
-        proof.accounts.map((/** @type {Message} */ path) => [hex(path.address), accountAt(header.stateRoot, path)])
-      ),
-      transactions: proof.transactions.map((/** @type {Message} */ each) => transactionBelow(charter, header, each))
+      accounts: new Map(proof.accounts.map(path => [hex(path.address), accountAt(header.stateRoot, path)])),
+      transactions: proof.transactions.map(each => transactionBelow(charter, header, each))
     };
   } catch (error) {
     throw error instanceof TypeError ? new KindlingError('unreadable', 'A part of the proof is missing.') : error;

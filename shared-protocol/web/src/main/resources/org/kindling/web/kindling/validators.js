@@ -1,11 +1,11 @@
 // Follows the validators of a network by the rules in docs/protocol/proofs.md.
 import {bigEndian, concat, equal, hex, tagged} from './bytes.js';
-import {encode} from './codec.js';
+import {encode, present} from './codec.js';
 import {check} from './errors.js';
 import {areSigned, isSigned} from './keys.js';
 import {changeDigest, grantDigest, useDigest} from './messages.js';
 
-/** @typedef {import('./codec.js').Message} Message */
+/** @import {Fields} from './schema.js' */
 /**
  * @typedef {object} Trust the validators that a client trusts; plain JSON
  * @property {string} electorate the root of their electorate; zeros after a recovery
@@ -25,10 +25,10 @@ export const checkTrue = holds =>
 export const checkTrusted = holds =>
   check(holds, 'untrusted', 'The proof is signed by validators that do not follow from the trusted ones.');
 
-/** @param {Message} header */
+/** @param {Fields<'Header'>} header */
 export const blockId = header => tagged('header', encode('Header', header));
 
-/** @type {(now: Message[], before: Message[]) => string} */
+/** @type {(now: Fields<'Voter'>[], before: Fields<'Voter'>[]) => string} */
 export const electorateRoot = (now, before) =>
   hex(
     tagged(
@@ -39,7 +39,7 @@ export const electorateRoot = (now, before) =>
     )
   );
 
-/** @type {(voters: Message[]) => Record<string, number>} */
+/** @type {(voters: Fields<'Voter'>[]) => Record<string, number>} */
 const weightsOf = voters => Object.fromEntries(voters.map(voter => [hex(voter.validator), voter.weight]));
 
 /** @type {(signers: string[], weights: Record<string, number>, thirds: bigint) => boolean} */
@@ -49,7 +49,7 @@ function holdMoreThan(signers, weights, thirds) {
   return 3n * sum(signers) > thirds * sum(Object.keys(weights));
 }
 
-/** @type {(charter: Message) => Trust} */
+/** @type {(charter: Fields<'Charter'>) => Trust} */
 export function trustInFounders(charter) {
   const founders = charter.rules.voting?.founders ?? [];
   return {electorate: electorateRoot(founders, founders), weights: weightsOf(founders), slot: 0};
@@ -57,7 +57,7 @@ export function trustInFounders(charter) {
 
 /**
  * The keys that have signed a certificate, if they are a supermajority of its own electorate.
- * @param {Message} certificate
+ * @param {Fields<'Certificate'>} certificate
  */
 export async function signersOf({content, now, before, signers, signatures}) {
   const keys = new Map([...now, ...before].map(voter => [hex(voter.validator), voter.validator]));
@@ -66,23 +66,25 @@ export async function signersOf({content, now, before, signers, signatures}) {
   checkTrue(signers.length === Math.ceil(keys.size / 8) && !bits.includes('1', keys.size));
   checkTrue(named.length === signatures.length);
   checkTrue([now, before.length ? before : now].every(set => holdMoreThan(named, weightsOf(set), 2n)));
-  const votes = named.map((key, i) => ({operator: keys.get(key), signature: signatures[i]}));
+  const votes = named.map((key, i) => ({operator: present(keys.get(key)), signature: signatures[i]}));
   checkTrue(await areSigned(votes, tagged('vote', encode('VoteContent', content))));
   return named;
 }
 
-/** @type {(charter: Message, content: Message) => void} */
+/** @type {(charter: Fields<'Charter'>, content: Fields<'RecoveryContent'> | Fields<'VoteContent'>) => void} */
 const checkNetwork = (charter, {network, branch}) =>
   checkTrue(equal(network, charter.network) && branch === charter.rules.branch);
 
-/** @type {(charter: Message, trust: Trust, step: Message, lacksJoin: boolean) => Promise<Trust>} */
+/**
+ * @type {(charter: Fields<'Charter'>, trust: Trust, step: Fields<'Certified'>, lacksJoin: boolean) => Promise<Trust>}
+ */
 export async function afterCertificate(charter, trust, {target, certificate}, lacksJoin) {
   const {content, now, before} = certificate;
-  const {checkpointSlots, stall} = charter.rules.voting;
+  const {checkpointSlots, stall} = present(charter.rules.voting);
   const electorate = electorateRoot(now, before.length ? before : now);
   checkNetwork(charter, content);
   checkTrue(content.target.slot - content.source.slot === checkpointSlots);
-  checkTrue(equal(content.target.block, blockId(target)) && hex(target.ballot.electorate) === electorate);
+  checkTrue(equal(content.target.block, blockId(target)) && hex(present(target.ballot).electorate) === electorate);
   const signers = await signersOf(certificate);
   if (electorate !== trust.electorate) {
     if (content.source.slot < trust.slot) return trust;
@@ -98,24 +100,25 @@ export async function afterCertificate(charter, trust, {target, certificate}, la
   return {electorate, weights: weightsOf(now), slot: Math.max(trust.slot, content.source.slot)};
 }
 
-/** @type {(charter: Message, decision: Message) => boolean} */
+/** @type {(charter: Fields<'Charter'>, decision: Fields<'Grant'> | Fields<'MemberChange'>) => boolean} */
 const appoints = (charter, {content}) => equal(content.network, charter.network) && content.role >= ADMIN;
 
 /**
  * Whether operators have signed a recovery, or administrators: founders, keys with a join, and those of these
  * appointments.
- * @type {(charter: Message, step: Message, appointments: Message[]) => boolean}
+ * @type {(charter: Fields<'Charter'>, step: Fields<'Recovered'>, appointments: Fields<'Appointment'>[]) => boolean}
  */
 function isApproved({rules: {membership, voting}}, {recovery: {approvals}, joins}, appointments) {
-  /** @type {(given: Message[], keys: Uint8Array[], needed: number) => boolean} */
+  /** @type {(given: Fields<'Approval'>[], keys: Uint8Array[], needed: number) => boolean} */
   const suffice = (given, keys, needed) =>
     given.filter(each => keys.some(key => equal(key, each.operator))).length >= needed;
-  if (voting.operators && suffice(approvals, voting.operators.keys, voting.operators.needed)) return true;
+  const {operators} = present(voting);
+  if (operators && suffice(approvals, operators.keys, operators.needed)) return true;
   if (!membership) return false;
-  const admins = [...membership.admins, ...joins.map((/** @type {Message} */ join) => join.body.sender)];
+  const admins = [...membership.admins, ...joins.map(join => join.body.sender)];
   for (const {change, member, join} of appointments) {
-    if (suffice((change ?? join.grant).approvals, admins, membership.needed)) {
-      admins.push(change ? change.content.member : member);
+    if (suffice((change ?? present(join).grant).approvals, admins, membership.needed)) {
+      admins.push(change ? change.content.member : present(member));
     }
   }
   return suffice(approvals, admins, membership.needed);
@@ -146,7 +149,7 @@ function pendingStakes(image, slot) {
 
 /**
  * Gives nothing if the step lacks the join of an administrator. The caller checks that its evidence is of the ledger.
- * @type {(charter: Message, trust: Trust, step: Message) => Promise<Trust | undefined>}
+ * @type {(charter: Fields<'Charter'>, trust: Trust, step: Fields<'Recovered'>) => Promise<Trust | undefined>}
  */
 export async function afterRecovery(charter, trust, step) {
   const {content, approvals} = step.recovery;
@@ -154,16 +157,20 @@ export async function afterRecovery(charter, trust, step) {
   checkNetwork(charter, content);
   checkTrue(await areSigned(approvals, tagged('recovery', encode('RecoveryContent', content))));
   for (const {change, member, join} of step.appointments) {
-    const decision = change ?? join.grant;
-    checkTrue(appoints(charter, decision));
-    checkTrue(await areSigned(decision.approvals, (change ? changeDigest : grantDigest)(decision.content)));
-    checkTrue(change || (await isSigned(decision.content.invitation, useDigest(decision.content, member), join.use)));
+    checkTrue(appoints(charter, change ?? present(join).grant));
+    if (change) {
+      checkTrue(await areSigned(change.approvals, changeDigest(change.content)));
+    } else {
+      const {grant, use} = present(join);
+      checkTrue(await areSigned(grant.approvals, grantDigest(grant.content)));
+      checkTrue(await isSigned(grant.content.invitation, useDigest(grant.content, present(member)), use));
+    }
   }
   if (slot < trust.slot) return trust;
   for (const {body} of step.joins) checkTrue(body.join && appoints(charter, body.join.grant));
   checkTrusted(isApproved(charter, step, step.appointments));
   // An invitation names no key, so its holder can sign for any number of them.
-  const promotions = step.appointments.filter((/** @type {Message} */ each) => each.change);
+  const promotions = step.appointments.filter(each => each.change);
   if (!isApproved(charter, step, promotions)) return undefined;
   const absent = content.absent.map(hex);
   const decided = {...trust.weights, ...(step.finality && pendingStakes(step.finality, slot))};

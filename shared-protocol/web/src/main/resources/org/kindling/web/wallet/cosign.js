@@ -1,4 +1,5 @@
 // Adding a signature to a transaction of a shared account, or to a decision of the administrators.
+import {present} from '../kindling/codec.js';
 import {addressOf, hex, missingSignatures, parseRequest} from '../kindling/index.js';
 import {decisionScreen} from './decisions.js';
 import {details, wordsOf} from './deeds.js';
@@ -17,7 +18,7 @@ export function cosignScreen(wallet) {
   /** @param {string} text */
   const review = async text => {
     const {transaction, change} = await parseRequest(text);
-    const {network} = transaction?.body ?? change?.content ?? {};
+    const {network} = present(transaction?.body ?? change?.content);
     demand(hex(network) === hex(wallet.client.charter.network), t('otherNetwork'));
     await wallet.loadMembers();
     if (transaction) open(signScreen(wallet, transaction));
@@ -29,18 +30,18 @@ export function cosignScreen(wallet) {
   };
 }
 
-/** @type {(wallet: Wallet, transaction: import('../kindling/codec.js').Message) => Screen} */
+/** @type {(wallet: Wallet, transaction: import('../kindling/schema.js').Fields<'Transaction'>) => Screen} */
 function signScreen(wallet, transaction) {
   const {body, approvals} = transaction;
   const {rows, isKnown} = details(body, wordsOf(wallet));
   const own = hex(wallet.key.publicKey);
-  const signers = approvals.map((/** @type {{operator: Uint8Array}} */ each) => each.operator);
+  const signers = approvals.map(each => each.operator);
   const isComplete = missingSignatures(transaction) <= 0;
   demand(isKnown, t('cannotShow'));
-  demand(isComplete || body.signers.keys.map(hex).includes(own), t('notSigner'));
+  demand(isComplete || body.signers?.keys.map(hex).includes(own), t('notSigner'));
   demand(isComplete || !signers.map(hex).includes(own), t('signedAlready'));
   const sign = () => signAndPassOn(wallet, transaction);
-  const names = signers.map((/** @type {Uint8Array} */ key) => wallet.label(addressOf(key))).join(', ');
+  const names = signers.map(key => wallet.label(addressOf(key))).join(', ');
   return {
     title: t('confirm'),
     content: [facts([...rows, [t('signedBy'), names]]), confirmation(isComplete ? t('send') : t('sign'), sign)]

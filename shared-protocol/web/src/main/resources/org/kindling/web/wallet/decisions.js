@@ -1,4 +1,5 @@
 // Decisions of administrators about a member: the peer predicts the effect, and refuses as it does for the commands.
+import {present} from '../kindling/codec.js';
 import {ROLES, addressOf, changeDigest, decisionText, fromHex, hex, withApprovalAsync} from '../kindling/index.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
@@ -7,15 +8,16 @@ import {goHome} from './navigation.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
 
-/** @typedef {import('../kindling/codec.js').Message} Message */
+/** @import {Fields} from '../kindling/schema.js' */
 
 const ROLE_NAMES = ['none', 'member', 'validator', 'admin', 'validator-admin'];
 
 /**
  * Fails with the objection, if there is one.
  * @param {import('./wallet.js').Wallet} wallet
- * @param {Message} wanted with `member` and `role`; with `sequence` if others have signed
- * @param {Message[]} [earlier] approvals
+ * @param {{member: Uint8Array, role: number} & Partial<Fields<'MemberChangeContent'>>} wanted
+ *     with `sequence` if others have signed
+ * @param {Fields<'Approval'>[]} [earlier] approvals
  * @returns {Promise<import('./dom.js').Screen>}
  */
 export async function decisionScreen(wallet, wanted, earlier = []) {
@@ -36,7 +38,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const content = {network, member, role, sequence: forecast.sequence};
   const approvals = await withApprovalAsync(earlier, wallet.key, changeDigest(content));
   const isCritical = role > ROLES.member || ROLE_NAMES.indexOf(forecast.before) > ROLES.member;
-  const missing = (isCritical ? membership.needed : 1) - approvals.length;
+  const missing = (isCritical ? present(membership).needed : 1) - approvals.length;
   const sign = async () => {
     if (missing > 0) {
       open({

@@ -2,23 +2,22 @@
 import {addressOf, hex, shownName} from '../kindling/index.js';
 import {t} from './language.js';
 
-/** @typedef {import('../kindling/codec.js').Message} Message */
+/** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 
 export const ROLE_WORDS = [t('roleNone'), t('roleMember'), t('roleValidator'), t('roleAdmin'), t('roleBoth')];
 
 /**
  * One line of a history.
- * @type {(wallet: Wallet, body: Message) => {title: string, units?: number, note?: string}}
+ * @type {(wallet: Wallet, body: Fields<'Body'>) => {title: string, units?: number, note?: string}}
  */
 export function deed(wallet, body) {
   /** @param {Uint8Array} key */
   const who = key => wallet.label(addressOf(key));
-  /** @type {Message[]} */
   const payments = body.transfer?.payments ?? body.inherit?.part.balances ?? [];
   const received = payments.filter(each => wallet.client.addressText(each.to) === wallet.address);
   const others = payments.filter(each => !received.includes(each));
-  /** @param {Message[]} some */
+  /** @param {Fields<'Payment'>[]} some */
   const sum = some => some.reduce((total, each) => total + each.amount, 0);
   const note = body.transfer?.reference;
   if (body.transfer && wallet.isOwn(body.sender)) {
@@ -47,7 +46,7 @@ export function deed(wallet, body) {
 
 /**
  * Everything that a signer agrees to, or that a proof shows; `isKnown` is false for a kind that it cannot describe.
- * @param {Message} body
+ * @param {Fields<'Body'>} body
  * @param {{address: (address: Uint8Array) => string, amount: (units: number) => string}} words
  * @returns {{rows: [string, string | false | undefined][], isKnown: boolean}}
  */
@@ -55,14 +54,13 @@ export function details(body, {address, amount}) {
   const keys = body.setKeys;
   const days = keys && keys.recoveryMillis / 86_400_000;
   const isKnown = Boolean(body.transfer ?? body.notarisation ?? keys);
+  /** @type {(each: Fields<'Payment'>) => [string, string]} */
+  const payment = each => [t('paysTo', {amount: amount(each.amount)}), address(each.to)];
   return {
     isKnown,
     rows: [
       [t('account'), address(addressOf(body.sender))],
-      ...(body.transfer?.payments ?? []).map((/** @type {Message} */ each) => [
-        t('paysTo', {amount: amount(each.amount)}),
-        address(each.to)
-      ]),
+      ...(body.transfer?.payments ?? []).map(payment),
       [t('reference'), body.transfer?.reference],
       [t('notarisesHash'), body.notarisation && hex(body.notarisation)],
       [

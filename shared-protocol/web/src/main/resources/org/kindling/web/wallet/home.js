@@ -20,7 +20,7 @@ const CONFIRMATION_MILLIS = 10_000;
 /** By ticket; the outbox renews its own time whenever it repeats a payment. @type {Map<string, number>} */
 const pendingSince = new Map();
 
-/** @type {(wallet: Wallet, body: import('../kindling/codec.js').Message, ...rest: Child[]) => HTMLElement} */
+/** @type {(wallet: Wallet, body: import('../kindling/schema.js').Fields<'Body'>, ...rest: Child[]) => HTMLElement} */
 function line(wallet, body, ...rest) {
   const {title, units, note} = deed(wallet, body);
   const amount = units === undefined ? '' : `${units > 0 ? '+' : '−'}${wallet.amount(Math.abs(units))}`;

@@ -78,7 +78,9 @@ async function follow(text) {
 
 /**
  * Takes the peers of a link. Anyone can make one, so its validators count only if the user agrees.
- * @type {(saved: storage.Stored['client'], link: import('../kindling/codec.js').Message) => storage.Stored['client']}
+ * @param {storage.Stored['client']} saved
+ * @param {import('../kindling/schema.js').Fields<'WalletLink'>} link
+ * @returns {storage.Stored['client']}
  */
 function renewed(saved, link) {
   const electorate = hex(link.electorate ?? []);

@@ -24,7 +24,8 @@ import {scanner, shared} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
-/** @typedef {import('../kindling/codec.js').Message} Message */
+/** @import {Fields} from '../kindling/schema.js' */
+/** @import {Signable} from '../kindling/messages.js' */
 
 const SUGGESTIONS_MAX = 12;
 /** For this long, an equal payment without a request or a reference counts as a repetition. */
@@ -131,14 +132,14 @@ function available(wallet) {
 
 /**
  * The warning if this account has made the same payment, or is making it.
- * @type {(wallet: Wallet, transfer: Message, isRequested: boolean) => string | undefined}
+ * @type {(wallet: Wallet, transfer: Fields<'Transfer'>, isRequested: boolean) => string | undefined}
  */
 function repetition(wallet, {payments: [{to, amount}], reference}, isRequested) {
-  /** @param {Message} body */
+  /** @param {Fields<'Body'>} body */
   const isSame = ({sender, transfer}) =>
     wallet.isOwn(sender) &&
     transfer?.reference === reference &&
-    transfer.payments.some((/** @type {Message} */ each) => hex(each.to) === hex(to) && each.amount === amount);
+    transfer.payments.some(each => hex(each.to) === hex(to) && each.amount === amount);
   const made = wallet.history.find(line => isSame(decode('Body', fromBase64(line.body))));
   if (made && (isRequested || reference || Date.now() - made.timeMillis < REPETITION_MILLIS)) {
     return t('paidOn', {time: when(made.timeMillis)});
@@ -149,7 +150,7 @@ function repetition(wallet, {payments: [{to, amount}], reference}, isRequested) 
   return isOnItsWay ? t('paidOnItsWay') : undefined;
 }
 
-/** @type {(wallet: Wallet, payload: Message, isRequested: boolean) => Screen} */
+/** @type {(wallet: Wallet, payload: {transfer: Fields<'Transfer'>}, isRequested: boolean) => Screen} */
 function confirmScreen(wallet, payload, isRequested) {
   const {
     payments: [{to, amount}],
@@ -193,19 +194,19 @@ function confirmScreen(wallet, payload, isRequested) {
 
 /**
  * Sends a payload, or shows the request for the other signers if the account needs them.
- * @type {(wallet: Wallet, payload: Message) => Promise<void>}
+ * @type {(wallet: Wallet, payload: Partial<Fields<'Body'>>) => Promise<void>}
  */
 export async function sendOrPassOn(wallet, payload) {
   const {client, account, stored} = wallet;
   const body = stored.proven?.hasSigners && (await client.draft(payload, account).catch(() => undefined));
-  if (body && body.signers?.needed > 1) return signAndPassOn(wallet, {body});
+  if (body && body.signers && body.signers.needed > 1) return signAndPassOn(wallet, {body});
   await wallet.send(payload);
   return goHome();
 }
 
 /**
  * Signs, and sends the transaction if that completes it.
- * @type {(wallet: Wallet, transaction: Message) => Promise<void>}
+ * @type {(wallet: Wallet, transaction: Signable) => Promise<void>}
  */
 export async function signAndPassOn(wallet, transaction) {
   const isComplete = transaction.approvals && missingSignatures(transaction) <= 0;
@@ -216,7 +217,7 @@ export async function signAndPassOn(wallet, transaction) {
   return goHome();
 }
 
-/** @type {(transaction: Message) => Screen} */
+/** @type {(transaction: Signable) => Screen} */
 const passOnScreen = transaction => ({
   title: t('signaturesNeeded'),
   content: [

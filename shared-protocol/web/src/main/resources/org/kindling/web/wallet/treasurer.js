@@ -1,4 +1,5 @@
 // For administrators: members with their balances, invitations, and the export.
+import {present} from '../kindling/codec.js';
 import {
   ACCOUNTS_MAX,
   Key,
@@ -27,7 +28,6 @@ import {download, page, shared} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
-/** @typedef {import('../kindling/codec.js').Message} Message */
 /** @typedef {import('../kindling/members.js').Member} Member */
 
 const VALID_MILLIS = 7 * 86_400_000;
@@ -36,7 +36,10 @@ const LINK_PEERS_MAX = 4;
 const CSV_ROLES = ['', 'member', 'validator', 'administrator'];
 
 /** @param {string} text */
-const invitationKey = text => new Key(parseLink(text).invitation.seed).publicKey;
+const invitationIn = text => present(parseLink(text).invitation);
+
+/** @param {string} text */
+const invitationKey = text => new Key(invitationIn(text).seed).publicKey;
 
 /** Forgets the invitations of this device that admit no further member. @param {Wallet} wallet */
 async function dropSpent(wallet) {
@@ -44,7 +47,7 @@ async function dropSpent(wallet) {
   const keys = texts.map(invitationKey);
   const proven = await wallet.client.prove(keys.map(entries.uses));
   const spent = texts.filter((text, i) => {
-    const {uses, last} = parseLink(text).invitation;
+    const {uses, last} = invitationIn(text);
     return stateOf(proven).uses(keys[i]) >= uses || isPast(last, proven.header.height, Date.now());
   });
   await wallet.store(({invitations}) => ({invitations: invitations.filter(text => !spent.includes(text))}));
@@ -116,7 +119,7 @@ export async function treasurerScreen(wallet) {
 function checkUnused(wallet, name, key) {
   if (!name.trim()) return;
   demand(!namesake(wallet.members, name, key), t('nameTaken'));
-  const invited = wallet.stored.invitations.map(text => shownName(parseLink(text).invitation.name));
+  const invited = wallet.stored.invitations.map(text => shownName(invitationIn(text).name));
   demand(!invited.some(other => isSimilarName(other, name)), t('nameInvited'));
 }
 
@@ -172,13 +175,13 @@ function inviteScreen(wallet) {
 
 /** @param {string} text */
 function titleOf(text) {
-  const {name, uses} = parseLink(text).invitation;
+  const {name, uses} = invitationIn(text);
   return name ? t('forName', {name: shownName(name)}) : t(uses > 1 ? 'forPeople' : 'forOne', {count: uses});
 }
 
 /** @type {(wallet: Wallet, text: string) => Screen} */
 function invitationScreen(wallet, text) {
-  const {last} = parseLink(text).invitation;
+  const {last} = invitationIn(text);
   const withdraw = async () => open(await decisionScreen(wallet, {member: invitationKey(text), role: ROLES.none}));
   return {
     title: titleOf(text),

@@ -32,7 +32,7 @@ import {Refusal, demand, hasCode} from './refusals.js';
 import * as storage from './storage.js';
 import {whileChosen} from './tabs.js';
 
-/** @typedef {import('../kindling/codec.js').Message} Message */
+/** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('../kindling/proofs.js').ProvenTransaction} ProvenTransaction */
 
 const PAGE_LINES = 20;
@@ -73,7 +73,7 @@ export class Wallet {
     const credential = invitation ? credentialOf(parseLink(invitation), this.key.publicKey) : undefined;
     this.client = new Client(
       {...client, peers: originFirst(client.peers)},
-      {key: this.key, account: this.account, credential, patienceMillis: 0}
+      {key: this.key, account: this.account, credential, timeoutMillis: 0}
     );
     this.address = this.client.addressText(addressOf(this.account));
     this.outbox = new Outbox(this.client, this.key, {
@@ -204,7 +204,7 @@ export class Wallet {
     );
   }
 
-  /** @param {Message} payload @param {Uint8Array} [sender] */
+  /** @param {Partial<Fields<'Body'>>} payload @param {Uint8Array} [sender] */
   async send(payload, sender = this.account) {
     await this.outbox.add(payload, sender, undefined, this.#finalNonce(this.stored, hex(sender)));
     this.refresh();

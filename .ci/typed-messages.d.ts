@@ -1,0 +1,2 @@
+// Lets the type checker see the fields of messages; see kindling/schema.js.
+declare var TYPED_MESSAGES: true;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
@@ -28,11 +29,12 @@ public record SignedPayload(Transaction transaction, Optional<Transaction> refer
             TransactionSigner forReference,
             Pricing<E> pricing)
             throws E {
-        if (next.containsReferences() && payload instanceof Payload.Transfer) {
+        boolean isTransfer = Payloads.transfer(payload).isPresent();
+        if (next.containsReferences() && isTransfer) {
             return new SignedPayload(pricing.sign(next, containing(payload, reference)), Optional.empty());
         }
         Transaction transaction = pricing.sign(next, payload);
-        if (reference.isEmpty() || !(payload instanceof Payload.Transfer)) {
+        if (reference.isEmpty() || !isTransfer) {
             return new SignedPayload(transaction, Optional.empty());
         }
         Payload stored = new PaymentReference(transaction.id(), reference.get()).inscription();
@@ -41,9 +43,10 @@ public record SignedPayload(Transaction transaction, Optional<Transaction> refer
 
     /** A payment with its reference in it; any other payload as it is. */
     public static Payload containing(Payload payload, Optional<String> reference) {
-        return payload instanceof Payload.Transfer transfer && reference.isPresent()
-                ? new Payload.Transfer(transfer.payments(), reference)
-                : payload;
+        return Payloads.transfer(payload)
+                .filter(any -> reference.isPresent())
+                .<Payload>map(transfer -> new Payload.Transfer(transfer.payments(), reference))
+                .orElse(payload);
     }
 
     /** @throws IllegalArgumentException if the second transaction is no reference of the first */

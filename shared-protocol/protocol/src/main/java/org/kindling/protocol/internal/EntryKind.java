@@ -1,11 +1,8 @@
 package org.kindling.protocol.internal;
 
 import java.nio.ByteBuffer;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Arrays;
 import org.kindling.protocol.Bytes;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -91,15 +88,10 @@ public enum EntryKind {
     /** The value of an {@link #INVITATION} that administrators have withdrawn. */
     public static final long WITHDRAWN = Long.MAX_VALUE >>> 11;
 
-    private static final Map<EntryKind, Address> OF_NETWORK = new EnumMap<>(EntryKind.class);
-
-    static {
-        for (EntryKind kind : values()) {
-            if (kind.scope == Scope.NETWORK) {
-                OF_NETWORK.put(kind, kind.address(Scope.NETWORK, new byte[] {kind.code}));
-            }
-        }
-    }
+    /** By ordinal. Rationale: every transaction reads some of them. */
+    private static final Address[] OF_NETWORK = Arrays.stream(values())
+            .map(kind -> kind.address(kind.scope, new byte[] {kind.code}))
+            .toArray(Address[]::new);
 
     /** What an entry belongs to, which decides the method that gives its address. */
     public enum Scope {
@@ -134,7 +126,8 @@ public enum EntryKind {
 
     /** The entry of the whole network. */
     public Address at() {
-        return Objects.requireNonNull(OF_NETWORK.get(this), name());
+        require(Scope.NETWORK);
+        return OF_NETWORK[ordinal()];
     }
 
     /** The entry of a member or an invitation. */
@@ -159,8 +152,14 @@ public enum EntryKind {
         return address(Scope.BOND, owner.toArray(), validator.toArray(), end);
     }
 
+    private void require(Scope asked) {
+        if (asked != scope) {
+            throw new IllegalArgumentException(this + " has the scope " + scope + ", not " + asked);
+        }
+    }
+
     private Address address(Scope asked, byte[]... parts) {
-        Check.invariant(asked == scope, "%s has the scope %s, not %s", this, scope, asked);
+        require(asked);
         return new Address(Hash.tagged(domain, parts).bytes().slice(0, Address.SIZE));
     }
 }

@@ -2,8 +2,6 @@ package org.kindling.protocol.ledger;
 
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.LongSupplier;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.membership.Grant;
 
@@ -17,7 +15,9 @@ public sealed interface Expiry {
     /** Valid up to the block at this height. */
     record AtHeight(Height last) implements Expiry {
         public AtHeight {
-            Check.argument(last.value() < TransactionBody.TIME_MIN, "an expiry of %s is a time", last);
+            if (last.value() >= TransactionBody.TIME_MIN) {
+                throw new IllegalArgumentException("an expiry of " + last + " is a time");
+            }
         }
 
         @Override
@@ -31,7 +31,7 @@ public sealed interface Expiry {
         }
 
         @Override
-        public boolean isPast(Height height, LongSupplier clockMillis) {
+        public boolean isPast(Height height, long clockMillis) {
             return height.isAbove(last);
         }
 
@@ -45,7 +45,9 @@ public sealed interface Expiry {
     record AtTime(long lastMillis) implements Expiry {
         public AtTime {
             ExactNumber.require(lastMillis, "expiry");
-            Check.argument(lastMillis >= TransactionBody.TIME_MIN, "an expiry of %s is a height", lastMillis);
+            if (lastMillis < TransactionBody.TIME_MIN) {
+                throw new IllegalArgumentException("an expiry of " + lastMillis + " is a height");
+            }
         }
 
         @Override
@@ -60,8 +62,8 @@ public sealed interface Expiry {
 
         /** Version 1 reads every expiry as a height, and no later one has taken that back. */
         @Override
-        public boolean isPast(Height height, LongSupplier clockMillis) {
-            return height.value() > lastMillis || clockMillis.getAsLong() > lastMillis;
+        public boolean isPast(Height height, long clockMillis) {
+            return height.value() > lastMillis || clockMillis > lastMillis;
         }
 
         @Override
@@ -84,7 +86,7 @@ public sealed interface Expiry {
     /**
      * Whether a block at this height is too late.
      *
-     * @param clockMillis the clock of the ledger in that block; it is read only for a time
+     * @param clockMillis the clock of the ledger in that block
      */
-    boolean isPast(Height height, LongSupplier clockMillis);
+    boolean isPast(Height height, long clockMillis);
 }

@@ -82,10 +82,10 @@ final class StateVectorsTest {
     void anExpiryIncludesItsLastBlockOrMoment() {
         long time = TransactionBody.TIME_MIN;
 
-        assertThat(Expiry.of(7).isPast(Height.of(7), () -> time)).isFalse();
-        assertThat(Expiry.of(7).isPast(Height.of(8), () -> 0)).isTrue();
-        assertThat(Expiry.of(time).isPast(Height.of(8), () -> time)).isFalse();
-        assertThat(Expiry.of(time).isPast(Height.of(8), () -> time + 1)).isTrue();
+        assertThat(Expiry.of(7).isPast(Height.of(7), time)).isFalse();
+        assertThat(Expiry.of(7).isPast(Height.of(8), 0)).isTrue();
+        assertThat(Expiry.of(time).isPast(Height.of(8), time)).isFalse();
+        assertThat(Expiry.of(time).isPast(Height.of(8), time + 1)).isTrue();
     }
 
     @Test

@@ -50,7 +50,7 @@ public interface StateView {
 
     /** Whether a block at this height, whose transactions find this state, is too late for an expiry. */
     default boolean isPast(Expiry expiry, Height height) {
-        return expiry.isPast(height, this::clockMillis);
+        return expiry.isPast(height, expiry instanceof Expiry.AtTime ? clockMillis() : 0);
     }
 
     /** What a member may write in a day without a fee; 0 if there is no limit. */

@@ -49,7 +49,11 @@ public final class PayloadRules {
      * @param state before the transaction
      */
     public Optional<Fault> fault(StateView state, Transaction transaction, Height height) {
-        PayloadRule rule = RuleSelector.of(transaction);
+        return fault(state, RuleSelector.of(transaction), new RuleContext(spec, transaction, height));
+    }
+
+    Optional<Fault> fault(StateView state, PayloadRule rule, RuleContext context) {
+        Transaction transaction = context.transaction();
         long version = state.rulesVersion();
         boolean hasKeyChanges = Feature.KEY_CHANGES.isIn(version);
         if (!rule.feature().isIn(version) || transaction.body().signers().isPresent() && !hasKeyChanges) {
@@ -65,9 +69,7 @@ public final class PayloadRules {
         if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction)) {
             return Optional.of(Fault.QUOTA_USED_UP);
         }
-        return isStranger(state, transaction.body())
-                ? Optional.of(Fault.NOT_A_MEMBER)
-                : rule.fault(state, new RuleContext(spec, transaction, height));
+        return isStranger(state, transaction.body()) ? Optional.of(Fault.NOT_A_MEMBER) : rule.fault(state, context);
     }
 
     /** A role stays with its key, so that key administers by itself as long as it spends nothing. */
@@ -93,8 +95,12 @@ public final class PayloadRules {
 
     /** Applies a transaction without faults, whose cost is debited and whose payments are credited. */
     void apply(StateEditor state, StakeChanges stakes, Transaction transaction, Height height) {
-        Quota.apply(state, transaction);
-        RuleSelector.of(transaction).apply(state, stakes, new RuleContext(spec, transaction, height));
+        apply(state, stakes, RuleSelector.of(transaction), new RuleContext(spec, transaction, height));
+    }
+
+    static void apply(StateEditor state, StakeChanges stakes, PayloadRule rule, RuleContext context) {
+        Quota.apply(state, context.transaction());
+        rule.apply(state, stakes, context);
     }
 
     /** Applies only what concerns validators and members, which needs no account of a user. */

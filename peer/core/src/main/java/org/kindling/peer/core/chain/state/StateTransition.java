@@ -2,6 +2,8 @@ package org.kindling.peer.core.chain.state;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.core.chain.payload.PayloadRule;
+import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
@@ -23,6 +25,7 @@ import org.kindling.protocol.ledger.Transaction;
  */
 public final class StateTransition {
 
+    private final NetworkSpec spec;
     private final TransactionRules rules;
     private final PayloadRules payloads;
     private final Issuance issuance;
@@ -37,6 +40,7 @@ public final class StateTransition {
     }
 
     public StateTransition(NetworkSpec spec) {
+        this.spec = spec;
         this.rules = new TransactionRules(spec);
         this.payloads = new PayloadRules(spec);
         this.issuance = new Issuance(spec);
@@ -54,27 +58,30 @@ public final class StateTransition {
         StakeChanges stakes = new StakeChanges();
         Amount income = reward;
         for (Transaction transaction : transactions) {
-            Optional<Fault> fault = spend(changes, height, transaction);
+            PayloadRule rule = RuleSelector.of(transaction);
+            RuleContext context = new RuleContext(spec, transaction, height);
+            Optional<Fault> fault = spend(changes, rule, context);
             if (fault.isPresent()) {
                 return new Result.Refused(transaction.id(), fault.get());
             }
-            List<Payment> payments = PayloadRules.paymentsOf(transaction);
+            List<Payment> payments = rule.payments();
             for (int i = 0; i < payments.size(); i++) {
                 changes.credit(payments.get(i).to(), payments.get(i).amount());
             }
-            payloads.apply(changes, stakes, transaction, height);
+            PayloadRules.apply(changes, stakes, rule, context);
             income = income.plus(transaction.body().fee());
         }
         changes.credit(producer, income);
         return new Result.Moved(changes.applied(), stakes);
     }
 
-    private Optional<Fault> spend(StateChanges changes, Height height, Transaction transaction) {
+    private Optional<Fault> spend(StateChanges changes, PayloadRule rule, RuleContext context) {
+        Transaction transaction = context.transaction();
         Optional<Fault> fault = rules.fault(transaction);
         if (fault.isPresent()) {
             return fault;
         }
-        if (changes.isPast(transaction.body().validUntil(), height)) {
+        if (changes.isPast(transaction.body().validUntil(), context.height())) {
             return Optional.of(Fault.TRANSACTION_EXPIRED);
         }
         StateChanges.Entry account = changes.entry(transaction.sender());
@@ -82,7 +89,7 @@ public final class StateTransition {
         if (nonce != account.nonce()) {
             return Optional.of(nonce < account.nonce() ? Fault.NONCE_USED : Fault.NONCE_TOO_FAR);
         }
-        fault = payloads.fault(changes, transaction, height);
+        fault = payloads.fault(changes, rule, context);
         if (fault.isPresent()) {
             return fault;
         }

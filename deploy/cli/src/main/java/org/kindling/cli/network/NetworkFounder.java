@@ -117,7 +117,7 @@ public final class NetworkFounder {
         }
     }
 
-    /** What {@code init} asks of its user. */
+    /** What the founder of a club chooses. */
     public record Club(String name, Path out, List<String> trackers, UnitOption unit) {}
 
     /** Founds a private network that is quick, rests and pays no rewards. The settings decide its other rules. */

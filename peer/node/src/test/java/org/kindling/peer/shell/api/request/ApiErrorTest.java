@@ -2,6 +2,10 @@ package org.kindling.peer.shell.api.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+import org.kindling.api.problem.ProblemDetails;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Expiry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,5 +24,16 @@ final class ApiErrorTest {
                 .orElseThrow();
         assertThat(row).contains("`" + problem.reason() + "`");
         assertThat(problem.values().keySet()).allSatisfy(name -> assertThat(row).contains("`" + name + "`"));
+    }
+
+    @Test
+    void anExpiryByTimeIsATimeForPeopleAndANumberForPrograms() {
+        long millis = 1_799_117_709_697L;
+
+        ProblemDetails problem =
+                ApiError.details(ApiError.CONFLICTING_TRANSACTION.problem(Hash.ZERO.hex(), 0, Expiry.of(millis)));
+
+        assertThat(problem.toString()).contains("expiry at 2027-01-05T02:55:09.697Z;");
+        assertThat(problem.rivalExpiry()).contains(millis);
     }
 }

@@ -116,7 +116,7 @@ public final class MemberHandler {
         nextCheckMillis = nowMillis + CHECK_MILLIS;
         notices.dropOutdated();
         appointment.follow();
-        join.showLife();
+        join.showLife(nowMillis);
         MemberEntry status = ledger.status(self);
         Optional<Fault> refusal = refusal(status, nowMillis);
         if (refusal.isPresent()) {
@@ -125,7 +125,9 @@ public final class MemberHandler {
             report(new MemberFact.Admitted(status.role().get()));
         } else {
             reported = reported.filter(MemberFact.JoinPostponed.class::isInstance);
-            credential.filter(held -> ledger.joinFault(self, held).isEmpty()).ifPresent(this::useInvitation);
+            credential
+                    .filter(held -> ledger.joinFault(self, held).isEmpty())
+                    .ifPresent(held -> useInvitation(held, nowMillis));
         }
     }
 
@@ -140,11 +142,11 @@ public final class MemberHandler {
         return credential.flatMap(held -> ledger.joinFault(self, held)).filter(fault -> !ledger.isOld(nowMillis));
     }
 
-    private void useInvitation(Credential held) {
+    private void useInvitation(Credential held, long nowMillis) {
         if (join.isPostponed(held)) {
             report(new MemberFact.JoinPostponed(validator));
         } else {
-            join.attempt(held);
+            join.attempt(held, nowMillis);
         }
     }
 

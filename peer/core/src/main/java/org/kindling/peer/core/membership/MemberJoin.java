@@ -72,18 +72,22 @@ public final class MemberJoin {
     }
 
     /** A validator joins only when it could vote. Rationale: finality needs its votes from then on. */
-    void attempt(Credential shown) {
-        if (isForValidator(shown) && (!ledger.isSynced() || !admission.hasMemberLink(link -> true))) {
+    void attempt(Credential shown, long nowMillis) {
+        if (isForValidator(shown) && !couldVote(nowMillis)) {
             return;
         }
         send(key, new Payload.Join(shown));
     }
 
     /** Gives the sign of life that the ledger awaits, once this peer could vote. */
-    void showLife() {
-        if (ledger.isAwaited(validator.publicKey()) && ledger.isSynced() && admission.hasMemberLink(link -> true)) {
+    void showLife(long nowMillis) {
+        if (ledger.isAwaited(validator.publicKey()) && couldVote(nowMillis)) {
             send(validator, new PayloadV2.Ready());
         }
+    }
+
+    private boolean couldVote(long nowMillis) {
+        return ledger.isSynced() && admission.hasMemberLink(link -> true) && ledger.knowsTimeOfValidators(nowMillis);
     }
 
     private void send(KeyPair sender, Payload payload) {

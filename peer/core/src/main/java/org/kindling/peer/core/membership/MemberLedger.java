@@ -10,6 +10,7 @@ import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
+import org.kindling.peer.core.voting.VotingClock;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
@@ -118,6 +119,17 @@ public final class MemberLedger {
                 && !clock.isOff()
                 && !ownVotes.isHindered()
                 && !storage.isBroken();
+    }
+
+    /**
+     * Whether the validators bear out the local clock: by a link, or by a block that is no older than their longest
+     * rest. Rationale: other members may have the same wrong time zone, and while no validator runs, waiting costs
+     * nothing.
+     */
+    boolean knowsTimeOfValidators(long nowMillis) {
+        return ownVotes.isClockComparedWithVoter()
+                || nowMillis - chain.headHeader().timeMillis()
+                        <= rest.active().rules().idleMillis() + VotingClock.toleranceMillis(spec);
     }
 
     /**

@@ -62,7 +62,7 @@ public final class ClockWatch {
     }
 
     /**
-     * Whether the local clock differs by more than this from those of all deciding links, or, if there are none, from
+     * Whether the local clock differs by more than this from those of most deciding links, or, if there are none, from
      * that of any link.
      */
     public boolean differsFrom(Predicate<Session> decides, long millis) {
@@ -70,7 +70,12 @@ public final class ClockWatch {
         List<Session> deciding = sessions.established().stream().filter(decides).toList();
         return deciding.isEmpty()
                 ? sessions.established().stream().anyMatch(differs)
-                : deciding.stream().allMatch(differs);
+                : 2 * deciding.stream().filter(differs).count() > deciding.size();
+    }
+
+    /** Whether the local clock is compared with that of such a link. */
+    public boolean isComparedWith(Predicate<Session> link) {
+        return sessions.established().stream().anyMatch(link);
     }
 
     /** Estimated offset of other clocks to the local one; with too few clocks to judge, the smallest offset. */

@@ -154,6 +154,10 @@ public final class OwnVotes {
                 || isHistoryMissing() && historyWait() == PeerView.HistoryWait.VALIDATORS;
     }
 
+    public boolean isClockComparedWithVoter() {
+        return clock.isComparedWithVoter();
+    }
+
     public void confirmFirstStart() {
         if (historyWait() == PeerView.HistoryWait.FIRST_START) {
             history.confirmFirstStart();

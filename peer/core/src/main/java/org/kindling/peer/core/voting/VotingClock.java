@@ -99,6 +99,10 @@ public final class VotingClock {
         return !isVoter(validator) && clock.differsFrom(link -> isVoter(keyAt.apply(link)), isolatedWaitMillis);
     }
 
+    boolean isComparedWithVoter() {
+        return clock.isComparedWith(link -> isVoter(keyAt.apply(link)));
+    }
+
     private boolean isVoter(PublicKey key) {
         return chain.votesInBlocks().voters().contains(key);
     }

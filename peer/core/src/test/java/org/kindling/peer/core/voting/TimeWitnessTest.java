@@ -20,6 +20,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.TrackerFault;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
@@ -33,7 +34,13 @@ import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.Carrier;
+import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.message.Message;
@@ -244,6 +251,38 @@ final class TimeWitnessTest {
                         .forecast(candidate.publicKey(), Optional.of(MemberRole.VALIDATOR))
                         .objection())
                 .isEqualTo(Optional.ofNullable(objection));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600000, 1", "7200000, 0"})
+    void withoutALinkToAValidatorACandidateSaysThatItIsReadyOnlyNearTheTimeOfABlock(long laterMillis, int signs) {
+        KeyPair admin = BlockFixture.key("admin");
+        KeyPair key = BlockFixture.key("candidate");
+        NetworkSpec spec = spec(1).with(new MembershipRules(
+                MembershipRules.Access.COMMUNITY, Bytes.EMPTY, 1, List.of(admin.publicKey())));
+        PeerFixture founder = running(PeerFixture.inNewNetwork(spec));
+        MemberChange.Content content =
+                new MemberChange.Content(spec.id(), key.publicKey(), Optional.of(MemberRole.VALIDATOR), 0, false);
+        Payload appointment = new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(admin))));
+        founder.step(new Event.Submitted(
+                new Token(1),
+                new TransactionBody(
+                                spec.id(),
+                                spec.rulesId(),
+                                admin.publicKey(),
+                                0,
+                                Amount.ZERO,
+                                Height.of(100),
+                                appointment)
+                        .sign(admin)));
+        signedWithin(20, founder);
+
+        PeerFixture candidate = running(
+                founder.restartedWith(laterMillis, RecoveredState.Signatures.ON_DISK, to -> to.validator = key));
+        candidate.linked(1);
+        signedWithin(10, candidate);
+
+        assertThat(candidate.peer.view().mempoolSize()).isEqualTo(signs);
     }
 
     @Test

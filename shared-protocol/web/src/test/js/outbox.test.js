@@ -90,6 +90,25 @@ test('a payment that lost its place to an equal one is reported, and not sent ag
   assert.match(phone.read()[0].reason, /another tab or device/);
 });
 
+test('the repetition of a dismissed refusal is not taken for an equal payment of another device', async context => {
+  const network = new Network(context);
+  const [phone, laptop] = [device(network), device(network)];
+  network.faultOf = submissions('false-refusal');
+  phone.outbox.add(payment('coffee'));
+  await phone.outbox.flush();
+  phone.outbox.hide(phone.read()[0].ticket);
+  network.pass(RESEND_MILLIS);
+  laptop.outbox.add(payment('coffee'));
+  network.faultOf = () => undefined;
+  await laptop.outbox.flush();
+  network.produce({choose: count => count - 1});
+
+  phone.outbox.add(payment('coffee'));
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read().map(entry => entry.code)], [['coffee'], ['sent-elsewhere']]);
+});
+
 test('a payment that another device made while it waited is reported, and the others are made', async context => {
   const network = new Network(context);
   const [old, restored] = [device(network), device(network)];

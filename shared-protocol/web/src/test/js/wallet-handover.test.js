@@ -89,6 +89,30 @@ test('a copied payment is not taken for an earlier, equal one, also by a phone t
   );
 });
 
+test('a copied payment gives way to an equal one of another device, but not to its equal neighbour', async context => {
+  const network = new Network(context);
+  const [offline, restored] = [device(network), device(network)];
+  ['drink', 'coffee', 'coffee', 'dues'].forEach(reference => offline.outbox.add(payment(reference)));
+  restored.outbox.add(payment('dues'));
+  await restored.outbox.flush();
+  network.produce({millis: RESEND_MILLIS});
+  const copied = pinned(offline.read(), () => 0);
+  const [old, moved] = [device(network, copied), device(network, copied)];
+
+  for (const {outbox} of [moved, moved, moved, moved, old, old, old]) {
+    await outbox.flush();
+    network.produce({millis: RESEND_MILLIS});
+  }
+
+  assert.deepEqual(made(network), ['dues', 'coffee', 'coffee']);
+  for (const {read} of [moved, old]) {
+    assert.deepEqual(
+      read().map(entry => entry.code),
+      ['displaced', 'sent-elsewhere']
+    );
+  }
+});
+
 test('a code survives wrapping, and one that is cut or changed anywhere is refused', () => {
   const below = seeded(1);
   const text = code([]);

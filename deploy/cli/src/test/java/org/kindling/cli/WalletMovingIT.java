@@ -118,6 +118,16 @@ final class WalletMovingIT {
         changed.restore(WORDS_OF_A_STRANGER).hasBalance("99.00 EUR");
         pay(changed, "bill-with-new-words");
         changed.isFinal("bill-with-new-words");
+
+        String ofCarl = club.admin("me", "invite", "create", "--phone", "--name", "Carl");
+        Phone invited = phone();
+        invited.page.navigate(ofCarl);
+        invited.restore(WORDS_OF_A_STRANGER).hasBalance("98.00 EUR");
+        invited.page.navigate("about:blank");
+        invited.page.navigate(ofCarl);
+        pay(invited, "bill-after-an-invitation");
+        invited.isFinal("bill-after-an-invitation");
+        assertThat(club.at("me", "member", "list")).doesNotContain("Carl");
     }
 
     @Test

@@ -27,6 +27,7 @@ import {accountIn, expiryOf, isPast} from './state.js';
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
+ * @property {string[]} [attempts] the ids of those earlier attempts
  * @property {number} [sharedExpiry] with which all its copies sign, so that they know their payment from an equal one
  * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
  * @property {number} [seenNonce] the final nonce of the account, as this device knew it when the entry was added
@@ -74,6 +75,20 @@ function unsigned(body) {
 /** @type {(entry: Entry, body: Partial<Fields<'Body'>>) => boolean} */
 const hasPayloadOf = (entry, body) => unsigned(transactionOf(entry).body) === unsigned(body);
 
+/**
+ * Whether a final transaction with the nonce of a signed entry is that order, and not another one that is equal.
+ * @type {(entry: Entry, final: ProvenTransaction) => boolean}
+ */
+function isMadeBy(entry, final) {
+  if (final.id === entry.id || entry.attempts?.includes(final.id)) return true;
+  if (entry.sharedNonce === undefined || !hasPayloadOf(entry, final.body)) return false;
+  // An earlier release has stored no attempts.
+  if (!entry.isCopied) return !entry.attempts;
+  // The nonce of a copy may be out of date, and then belongs to an earlier payment.
+  const {expiry} = transactionOf(entry).body;
+  return expiry === entry.sharedExpiry ? final.body.expiry === expiry : final.timeMillis >= entry.timeMillis;
+}
+
 /** @type {(sender: Uint8Array, transaction: string) => Entry} */
 const newEntry = (sender, transaction) => ({
   ticket: hex(random(8)),
@@ -116,10 +131,9 @@ export class Outbox {
     return this.#change(entries => {
       if (entries.some(entry => entry.ticket === added.ticket)) return entries;
       const earlier = this.#client.charter.rules.voting && entries.find(isRepeated);
-      return [
-        ...entries.filter(entry => entry !== earlier),
-        {...added, ...(earlier && {sharedNonce: nonceOf(earlier)})}
-      ];
+      if (!earlier) return [...entries, added];
+      const attempts = [...(earlier.attempts ?? []), String(earlier.id)];
+      return [...entries.filter(entry => entry !== earlier), {...added, sharedNonce: nonceOf(earlier), attempts}];
     });
   }
 
@@ -155,13 +169,13 @@ export class Outbox {
    * @param {OnFinal} [onFinal] awaited before the removal, so a crash or a second outbox can repeat the call
    */
   async flush(onFinal) {
-    /** A peer without the whole history cannot look for a twin, but takes the other payments. @type {unknown} */
+    /** A peer without the whole history cannot look for a twin or a rival, but takes the other payments. @type {unknown} */
     let postponed;
     for (const {ticket} of this.#store.read()) {
-      const entry = this.#find(ticket);
-      if (entry?.id && !isSettled(entry)) await this.#follow(entry, onFinal);
-      const next = this.#find(ticket);
       try {
+        const entry = this.#find(ticket);
+        if (entry?.id && !isSettled(entry)) await this.#follow(entry, onFinal);
+        const next = this.#find(ticket);
         if (next && !next.id && isOpen(next)) await this.#sign(next);
       } catch (error) {
         if (!(error instanceof KindlingError && error.code === 'history-missing')) throw error;
@@ -181,12 +195,7 @@ export class Outbox {
     // A peer can leave a transaction out of a proof, so only another one with its nonce shows that it is not final.
     const final = proven.transactions[0] ?? (isUsed && proven.isFinal ? await this.#finalWithNonce(body) : undefined);
     const isSame = final && hasPayloadOf(entry, final.body);
-    // The nonce of a copy may be out of date, and then belongs to an earlier, equal payment.
-    const isEarlier =
-      final &&
-      entry.isCopied &&
-      (body.expiry === entry.sharedExpiry ? final.body.expiry !== body.expiry : final.timeMillis < entry.timeMillis);
-    if (final && (final.id === entry.id || (isSame && entry.sharedNonce !== undefined && !isEarlier))) {
+    if (final && isMadeBy(entry, final)) {
       await onFinal?.(final);
       await this.#replace(entry, () => undefined, final);
     } else if (final) {
@@ -242,11 +251,15 @@ export class Outbox {
     const {seenNonce, timeMillis} = entry;
     for await (const sent of this.#sentBy(fromHex(entry.sender))) {
       if (seenNonce === undefined ? sent.timeMillis < timeMillis : sent.body.nonce < seenNonce) return;
+      /** @param {Entry} other */
+      const accountsForIt = other =>
+        other.id === sent.id ||
+        (isOpen(other) && other.sharedNonce === sent.body.nonce && hasPayloadOf(other, sent.body));
       /** @type {(now: Entry, entries: Entry[]) => Entry | undefined} */
       const unlessCounted = (now, entries) =>
-        now.counted?.includes(sent.id) || entries.some(other => other.id === sent.id)
-          ? now
-          : failed(now, 'sent-elsewhere');
+        now.counted?.includes(sent.id) || entries.some(accountsForIt) ? now : failed(now, 'sent-elsewhere');
+      // With its own nonce used, a copy may have made it.
+      if (sent.body.nonce >= (entry.sharedNonce ?? Infinity)) return;
       if (hasPayloadOf(entry, sent.body)) await this.#replace(entry, unlessCounted, sent);
       if (sent.body.nonce === (seenNonce ?? 0)) return;
     }
@@ -268,7 +281,7 @@ export class Outbox {
     const payload = transactionOf(entry).body;
     // The clock may have been set back since.
     const hasWaited = Math.abs(Date.now() - entry.timeMillis) > WAITED_MILLIS;
-    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer && entry.sharedNonce === undefined;
+    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer;
     if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));
     if (entry.sharedExpiry && expiryOf(body.expiry).kind === 'time') body.expiry = entry.sharedExpiry;

@@ -52,13 +52,29 @@ function withOrigin(text) {
 }
 
 /**
+ * The wallet of words that sign for an account after a change of keys. An invitation would make them a second member.
+ * @type {(text: string, words: string) => Promise<storage.Stored | undefined>}
+ */
+async function ofOtherAccount(text, words) {
+  const link = parseLink(text);
+  if (!link.invitation) return undefined;
+  try {
+    const found = await connected(linkText({...link, invitation: undefined}), words, true);
+    return found.account ? found : undefined;
+  } catch (error) {
+    if (hasCode(error, 'not-a-member')) return undefined;
+    throw error;
+  }
+}
+
+/**
  * @param {string} link
  * @param {string} words
  * @param {boolean} isBackedUp
  * @returns {Promise<string>} the fingerprint
  */
 export async function createWithLink(link, words, isBackedUp) {
-  const created = await connected(link, words, isBackedUp);
+  const created = (isBackedUp && (await ofOtherAccount(link, words))) || (await connected(link, words, isBackedUp));
   // Another tab may have been faster, and its words may be written down already.
   return keep(created.client.fingerprint, stored => stored ?? created);
 }

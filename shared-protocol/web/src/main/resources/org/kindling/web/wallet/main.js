@@ -70,7 +70,8 @@ async function follow(text) {
   wallet?.close();
   const client = renewed(stored.client, link);
   await storage.update(fingerprint, now => {
-    if (!now || !link.invitation || now.proven?.role) return now && {...now, client};
+    // After a change of keys, the key of a member has no role of its own.
+    if (!now || !link.invitation || now.proven?.role || now.account) return now && {...now, client};
     return {...now, client, invitation: text, outbox: now.outbox.filter(entry => entry.state !== 'refused')};
   });
   return use(fingerprint);

@@ -1,6 +1,7 @@
 // Paying by name, address or request, with a confirmation.
 import {
   ROLES,
+  addressOf,
   checkedReference,
   decode,
   fromBase64,
@@ -179,6 +180,7 @@ function confirmScreen(wallet, payload, isRequested) {
     content: [
       p(wallet.amount(amount), 'amount'),
       facts([
+        [t('from'), wallet.stored.account && wallet.label(addressOf(wallet.account))],
         [t('to'), member && wallet.label(to)],
         [t('address'), !member?.isMachine && !wallet.isKnownByName(address) && address],
         [t('reference'), reference],

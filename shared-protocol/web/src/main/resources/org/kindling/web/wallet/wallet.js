@@ -316,7 +316,7 @@ export class Wallet {
       // Another tab may have proven a later state.
       if (proven.isFinal && (stored.proven?.timeMillis ?? 0) > latest.timeMillis) return {};
       const outbox = stored.outbox.filter(entry => !member.isKnown || !isJoin(entry) || (entry.id && isOpen(entry)));
-      const invitation = member.isKnown ? undefined : stored.invitation;
+      const invitation = member.isKnown || stored.account ? undefined : stored.invitation;
       return {client: this.client.save(), invitation, outbox, needsLink: false, proven: latest};
     });
     this.isFresh = true;

@@ -126,6 +126,7 @@ export default {
   amountDecimal:
     'Schreibe den Betrag ohne Trennung der Tausender, etwa {example}. Stellen nach dem Komma: höchstens {decimals}.',
   haveOnly: 'Du hast nur {amount}.',
+  from: 'Von',
   to: 'An',
   payAmount: '{amount} zahlen',
   payAgain: '{amount} erneut zahlen',

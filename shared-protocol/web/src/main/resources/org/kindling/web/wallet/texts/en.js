@@ -119,6 +119,7 @@ export default {
   amountWhole: 'Write the amount as a whole number without separators, as in {example}.',
   amountDecimal: 'Write the amount without a separator of thousands, as in {example}. Decimals: at most {decimals}.',
   haveOnly: 'You have only {amount}.',
+  from: 'From',
   to: 'To',
   payAmount: 'Pay {amount}',
   payAgain: 'Pay {amount} again',

@@ -123,6 +123,7 @@ export default {
   amountWhole: 'Escribe el importe como número entero sin separadores, como {example}.',
   amountDecimal: 'Escribe el importe sin separador de miles, como {example}. Decimales: {decimals} como máximo.',
   haveOnly: 'Solo tienes {amount}.',
+  from: 'De',
   to: 'Para',
   payAmount: 'Pagar {amount}',
   payAgain: 'Pagar {amount} otra vez',

@@ -124,6 +124,7 @@ export default {
   amountWhole: 'Écrivez le montant en nombre entier sans séparateur, comme {example}.',
   amountDecimal: 'Écrivez le montant sans séparateur de milliers, comme {example}. Décimales : {decimals} au plus.',
   haveOnly: 'Vous n’avez que {amount}.',
+  from: 'De',
   to: 'À',
   payAmount: 'Payer {amount}',
   payAgain: 'Payer à nouveau {amount}',

@@ -34,11 +34,16 @@ final class SignedAccounts {
                 .compose(keys -> peer.ask(view -> keys.stream()
                         .filter(account -> ReadAccess.fault(view, account, signer, Optional.empty())
                                 .isEmpty())
-                        .min(Comparator.<PublicKey, Boolean>comparing(account -> isAdmin(view, account))
+                        .min(Comparator.comparing(this::isFounding)
                                 .thenComparingInt(account -> view.keys(Address.of(account))
                                         .map(status ->
                                                 status.keys().signers().keys().size())
-                                        .orElse(1)))));
+                                        .orElse(1))
+                                .thenComparing(account -> isAdmin(view, account)))));
+    }
+
+    private boolean isFounding(PublicKey account) {
+        return peer.spec().membership().admins().contains(account);
     }
 
     private static boolean isAdmin(PeerView view, PublicKey account) {

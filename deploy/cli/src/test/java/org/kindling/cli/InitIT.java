@@ -170,6 +170,13 @@ final class InitIT {
                     .contains("second history", "DIR.validator");
         }
         assertThat(directory.resolve("copy.validator")).doesNotExist();
+        String copy = "peer --data copy --validator safe/validator-1.wallet";
+        assertThat(Kindling.run(directory, (copy + " --take-over --reward-to nonsense").split(" ", -1))
+                        .exitCode())
+                .isEqualTo(ExitCode.USAGE.code());
+        assertThat(Kindling.run(directory, copy.split(" ", -1)).err())
+                .as("after a take-over that has failed")
+                .contains("second history");
         try (Kindling peer = Kindling.start(
                 directory, "peer --data lost --validator safe/validator-1.wallet --remember --json".split(" ", -1))) {
             assertThat(peer.ready().at("/validator/share").asDouble()).isEqualTo(1);

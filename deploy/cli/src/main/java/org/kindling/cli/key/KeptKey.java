@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
@@ -19,7 +22,8 @@ import org.kindling.protocol.crypto.PublicKey;
 
 /**
  * The peer's own copy of a validator wallet that lies among the keys of a founder, which belong in a safe. It is in
- * {@code DIR.validator} beside the data directory {@code DIR}.
+ * {@code DIR.validator} beside the data directory {@code DIR}. Each wallet or copy that a later copy has succeeded gets
+ * a file {@code .copied}; see decision 43.
  *
  * <p>Rationale: its signing history lies beside it, and shows a restored data directory only if it is not restored too.
  *
@@ -41,27 +45,33 @@ public record KeptKey(Path data) {
      * @return the copy, which has the same encryption
      */
     public Optional<Path> take(Path wallet, boolean isLasting, Consumer<String> messages) {
-        boolean needsCopy = isLasting && isAmongKeysOfFounder(wallet);
-        if (!Files.isRegularFile(wallet) || (!needsCopy && !Files.isDirectory(directory()))) {
+        if (!Files.isRegularFile(wallet)) {
+            return Optional.empty();
+        }
+        boolean replacesLost = isCopyLost(wallet);
+        boolean needsCopy = replacesLost || (isLasting && isAmongKeysOfFounder(wallet));
+        if (!needsCopy && !Files.isDirectory(directory())) {
             return Optional.empty();
         }
         Path copy = file(WalletFile.publicKey(wallet));
         boolean isNew = !Files.exists(copy);
+        if (isNew && !needsCopy) {
+            return Optional.empty();
+        }
         try {
-            if (isNew ? !needsCopy : Files.isSameFile(wallet, copy)) {
-                return Optional.empty();
-            }
-            byte[] content = Files.readAllBytes(wallet);
-            if (isNew || !Arrays.equals(content, Files.readAllBytes(copy))) {
-                PrivateFiles.createDirectory(directory());
-                PrivateFiles.rewrite(copy, content);
-            }
-            if (!Files.exists(markOf(wallet))) {
-                PrivateFiles.write(markOf(wallet), MARK.getBytes(StandardCharsets.US_ASCII));
-            }
             if (isNew) {
+                create(copy, wallet, replacesLost);
                 messages.accept("the peer keeps a copy of its validator key in '" + directory()
                         + "', so the keys of the founder can be moved to a safe place");
+            } else if (Files.mismatch(wallet, copy) >= 0) {
+                PrivateFiles.rewrite(copy, Files.readAllBytes(wallet));
+            }
+            for (Path each : withCopies(wallet)) {
+                if (!real(each).equals(real(copy))) {
+                    mark(each);
+                } else if (isLatest(each)) {
+                    Files.deleteIfExists(markOf(each));
+                }
             }
         } catch (IOException e) {
             messages.accept("warning: '" + wallet + "' must stay where it is, because '" + directory()
@@ -70,25 +80,65 @@ public record KeptKey(Path data) {
         return Optional.of(copy).filter(Files::isRegularFile);
     }
 
-    /** The copy that the peer which has last used this wallet keeps; it may have signed since. */
-    public static Optional<Path> ofLastUser(Path wallet) {
-        try {
-            return SignerFile.read(Production.signerRecordOf(wallet))
-                    .filter(record -> !FirstStartMark.isMark(record) && Files.isRegularFile(wallet))
-                    .map(record -> new KeptKey(Path.of(record.directory())).file(WalletFile.publicKey(wallet)))
-                    .filter(Files::isRegularFile)
-                    .filter(copy -> !copy.equals(wallet.toAbsolutePath().normalize()));
-        } catch (IOException reportedByTheStart) {
-            return Optional.empty();
+    /** The history comes first, so that a start that fails leaves no copy which claims to know more than it does. */
+    private void create(Path copy, Path wallet, boolean replacesLost) throws IOException {
+        PrivateFiles.createDirectory(directory());
+        Optional<SignerFile> history = history(wallet);
+        if (replacesLost) {
+            mark(copy);
+        } else if (history.isPresent()) {
+            history.get().write(Production.signerRecordOf(copy));
+        }
+        PrivateFiles.rewrite(copy, Files.readAllBytes(wallet));
+    }
+
+    /** The wallet first, then the copy of this peer and those that {@link #withCopiesOfUsers} finds; each once. */
+    public List<Path> withCopies(Path wallet) {
+        Stream<Path> own = Files.isRegularFile(wallet) && Files.isDirectory(directory())
+                ? Stream.of(file(WalletFile.publicKey(wallet))).filter(Files::isRegularFile)
+                : Stream.empty();
+        Map<Path, Path> found = new LinkedHashMap<>();
+        Stream.concat(Stream.of(wallet), own).forEach(each -> follow(each, found));
+        return List.copyOf(found.values());
+    }
+
+    /** The wallet first, then the copy of the peer that has last used it, that of the next user, and so on. */
+    public static List<Path> withCopiesOfUsers(Path wallet) {
+        Map<Path, Path> found = new LinkedHashMap<>();
+        follow(wallet, found);
+        return List.copyOf(found.values());
+    }
+
+    private static void follow(Path wallet, Map<Path, Path> found) {
+        if (found.putIfAbsent(real(wallet), wallet) == null) {
+            ofLastUser(wallet).ifPresent(copy -> follow(copy, found));
         }
     }
 
-    /** Whether the wallet has a copy, with a history of its own, that is not found. */
+    private static Optional<Path> ofLastUser(Path wallet) {
+        return history(wallet)
+                .filter(record -> Files.isRegularFile(wallet))
+                .map(record -> new KeptKey(Path.of(record.directory())).file(WalletFile.publicKey(wallet)))
+                .filter(Files::isRegularFile);
+    }
+
+    /** Whether the wallet has a copy, with a later history, that is not found. */
     public boolean isCopyLost(Path wallet) {
-        return Files.exists(markOf(wallet))
-                && !isUnused(wallet)
-                && !Files.exists(file(WalletFile.publicKey(wallet)))
-                && ofLastUser(wallet).isEmpty();
+        return !isUnused(wallet) && withCopies(wallet).stream().noneMatch(KeptKey::isLatest);
+    }
+
+    /** Whether no other copy was used after this one. */
+    public static boolean isLatest(Path wallet) {
+        return !Files.exists(markOf(wallet))
+                || ofLastUser(wallet).map(KeptKey::real).equals(Optional.of(real(wallet)));
+    }
+
+    private static Optional<SignerFile> history(Path wallet) {
+        try {
+            return SignerFile.read(Production.signerRecordOf(wallet)).filter(record -> !FirstStartMark.isMark(record));
+        } catch (IOException reportedByTheStart) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isUnused(Path wallet) {
@@ -99,17 +149,22 @@ public record KeptKey(Path data) {
         }
     }
 
-    /** The operator vouches that the lost copy is out of use. */
-    public static void forgetCopy(Path wallet, Consumer<String> messages) {
+    private static Path real(Path file) {
         try {
-            Files.deleteIfExists(markOf(wallet));
-        } catch (IOException e) {
-            messages.accept("warning: '" + markOf(wallet) + "' cannot be removed: " + FileFailure.reason(e));
+            return file.toRealPath();
+        } catch (IOException reportedByTheStart) {
+            return file;
+        }
+    }
+
+    private static void mark(Path wallet) throws IOException {
+        if (!Files.exists(markOf(wallet))) {
+            PrivateFiles.write(markOf(wallet), MARK.getBytes(StandardCharsets.US_ASCII));
         }
     }
 
     private static Path markOf(Path wallet) {
-        return Production.copyMarkOf(Production.signerRecordOf(wallet));
+        return wallet.resolveSibling(wallet.getFileName() + ".copied");
     }
 
     /** Only an appointed key is copied: another one owns a stake. */

@@ -65,6 +65,7 @@ public final class ProductionOption {
     private List<Path> wallets = List.of();
 
     private boolean isKeyKept;
+    private boolean isCopyLost;
 
     void validateWith(Path wallet) {
         validator = wallet;
@@ -103,26 +104,18 @@ public final class ProductionOption {
                         .normalize()
                         .equals(named.toAbsolutePath().normalize()))
                 .isPresent();
-        if (Files.notExists(named)) {
-            return List.of(kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)), named);
-        }
-        boolean isLasting = isStored || isKeyKept;
+        boolean isMovedAway = Files.notExists(named);
+        Path first = isMovedAway ? kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)) : named;
         Consumer<String> messages = new Printer(command)::message;
-        if (kept.isCopyLost(named)) {
-            if (!isTakingOver) {
-                // A new copy would count as the lost one at the next start.
-                messages.accept(
-                        "warning: a peer has kept a copy of this key in DIR.validator beside its data directory, and"
-                                + " only that has the latest history; put it beside '" + data
-                                + "', or else this peer counts as a restored backup");
-                return List.of(named);
-            }
-            KeptKey.forgetCopy(named, messages);
+        isCopyLost = kept.isCopyLost(first);
+        if (isCopyLost && !isTakingOver) {
+            messages.accept("warning: a peer has kept a copy of this key in DIR.validator beside its data directory,"
+                    + " and only that has the latest history; put it beside '" + data
+                    + "', or else this peer counts as a restored backup");
+        } else {
+            kept.take(first, isStored || isKeyKept, messages);
         }
-        Optional<Path> former = KeptKey.ofLastUser(named);
-        return Stream.of(Optional.of(named), kept.take(named, isLasting, messages), former)
-                .flatMap(Optional::stream)
-                .distinct()
+        return Stream.concat(kept.withCopies(first).stream(), Stream.of(named).filter(gone -> isMovedAway))
                 .toList();
     }
 
@@ -156,6 +149,9 @@ public final class ProductionOption {
         }
         for (int i = 1; i < wallets.size(); i++) {
             options = options.alsoRecordingSignaturesIn(Production.signerRecordOf(wallets.get(i)));
+        }
+        if (isCopyLost) {
+            options = options.lackingSignatures();
         }
         if (isTakingOver) {
             options = options.takingOver();

@@ -2,12 +2,16 @@ package org.kindling.cli.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.peer.shell.Production;
+import org.kindling.peer.shell.disk.store.SignerFile;
 
 final class KeptKeyTest {
     @TempDir
@@ -31,6 +35,64 @@ final class KeptKeyTest {
         assertThat(directory.resolve("me.validator")).doesNotExist();
     }
 
+    @Test
+    void aCopyThatReplacesALostOneCountsOnceItsPeerHasWrittenItsHistory() throws IOException {
+        Path wallet = create("private");
+        run("me", wallet);
+        Files.move(directory.resolve("me.validator"), directory.resolve("gone"));
+
+        take(wallet, /* isLasting= */ true);
+        assertThat(kept("me").isCopyLost(wallet)).isTrue();
+
+        run("me", wallet);
+        assertThat(kept("me").isCopyLost(wallet)).isFalse();
+    }
+
+    @Test
+    void aCopyThatARenameHasLeftBehindLeadsToItsSuccessorOrCountsAsLost() throws IOException {
+        Path wallet = create("private");
+        Path first = run("me", wallet);
+        Path second = run("new", wallet);
+
+        assertThat(kept("me").withCopies(first)).containsExactly(first, second);
+        assertThat(kept("me").isCopyLost(first)).isFalse();
+        Files.delete(second);
+        assertThat(kept("me").isCopyLost(first)).isTrue();
+    }
+
+    @Test
+    void aStartThatFailsLeavesACopyThatLeadsToTheOneInUse() throws IOException {
+        Path wallet = create("private");
+        Path inUse = run("me", wallet);
+
+        Path unused = kept("backup").take(wallet, true, message -> {}).orElseThrow();
+
+        assertThat(kept("backup").withCopies(unused)).containsExactly(unused, inUse);
+    }
+
+    @Test
+    void aCopyIsNamedOnceAlsoIfALinkLeadsToIt() throws IOException {
+        Path wallet = create("private");
+        Files.createSymbolicLink(directory.resolve("link"), directory);
+        run("link/me", wallet);
+
+        assertThat(kept("me").withCopies(wallet)).hasSize(2);
+    }
+
+    /** Leaves the files that a peer in this directory leaves, and returns its copy. */
+    private Path run(String data, Path wallet) throws IOException {
+        Path copy = kept(data).take(wallet, true, message -> {}).orElseThrow();
+        for (Path each : kept(data).withCopies(wallet)) {
+            new SignerFile("ab", "cd", kept(data).data().toString(), Optional.empty())
+                    .write(Production.signerRecordOf(each));
+        }
+        return copy;
+    }
+
+    private KeptKey kept(String data) {
+        return new KeptKey(directory.resolve(data));
+    }
+
     private Path create(String profile) {
         Path keys = directory.resolve(profile);
         CommandOutput.by("network", "create", "club", "--profile", profile, "--out", keys.toString());
@@ -38,6 +100,6 @@ final class KeptKeyTest {
     }
 
     private Optional<Path> take(Path wallet, boolean isLasting) {
-        return new KeptKey(directory.resolve("me")).take(wallet, isLasting, message -> {});
+        return kept("me").take(wallet, isLasting, message -> {});
     }
 }

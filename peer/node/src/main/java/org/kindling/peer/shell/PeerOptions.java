@@ -254,6 +254,11 @@ public record PeerOptions(
         return with(to -> to.production = production.alsoRecordedIn(file));
     }
 
+    /** The key may have signed more than its files say, so the peer starts as from a restored backup. */
+    public PeerOptions lackingSignatures() {
+        return with(to -> to.production = production.lackingSignatures());
+    }
+
     /**
      * Votes although another copy of the validator key was seen in use, which must have been stopped for good, and
      * although the data directory may lack votes of the key, which no running peer may know.

@@ -307,7 +307,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                 .reduce(LastSigned::and);
         boolean isBackup = BackupMark.in(options.directory()).isValid(known)
                 || isOfAnotherKey
-                || options.production().lacksCopy() && !isKnownAsUnused();
+                || options.production().lacksSignatures();
         if (options.production().isTakingOver()) {
             boolean isComplete = ahead.isEmpty() && !isBackup && !known.equals(LastSigned.NOTHING);
             return recovered.with(known.withoutTwin(), isComplete ? Signatures.ON_DISK : Signatures.ABANDONED);

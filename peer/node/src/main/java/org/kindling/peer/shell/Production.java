@@ -1,6 +1,5 @@
 package org.kindling.peer.shell;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * @param rewardTo address, with the network's prefix, that receives rewards; if empty, the one of the key above
  * @param signerRecord file outside the data directory that records what the key has signed ({@link SignerRecord})
  * @param otherRecords are written and read like that file, so that each copy of a wallet has the history
+ * @param lacksSignatures whether the key may have signed more than all these files say
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Production(
@@ -26,7 +26,8 @@ public record Production(
         boolean isTakingOver,
         Optional<String> rewardTo,
         Optional<Path> signerRecord,
-        List<Path> otherRecords) {
+        List<Path> otherRecords,
+        boolean lacksSignatures) {
     static final Production NONE = new Production(false, Optional.empty(), false, Optional.empty(), Optional.empty());
 
     /** Logged when the data directory does not know what the validator key has signed. */
@@ -48,21 +49,7 @@ public record Production(
             boolean isTakingOver,
             Optional<String> rewardTo,
             Optional<Path> signerRecord) {
-        this(isMining, validator, isTakingOver, rewardTo, signerRecord, List.of());
-    }
-
-    /** The file beside a signing history which says that a copy of the wallet may have signed more. */
-    public static Path copyMarkOf(Path signerRecord) {
-        return Path.of(signerRecord.toString().replaceFirst("(\\.peer)?$", ".copied"));
-    }
-
-    /** Whether the wallet has a copy whose history is not among the records. */
-    boolean lacksCopy() {
-        return otherRecords.isEmpty()
-                && signerRecord
-                        .map(Production::copyMarkOf)
-                        .filter(Files::exists)
-                        .isPresent();
+        this(isMining, validator, isTakingOver, rewardTo, signerRecord, List.of(), false);
     }
 
     List<Path> signerRecords() {
@@ -110,23 +97,26 @@ public record Production(
     }
 
     Production mining() {
-        return new Production(true, validator, isTakingOver, rewardTo, signerRecord, otherRecords);
+        return new Production(true, validator, isTakingOver, rewardTo, signerRecord, otherRecords, lacksSignatures);
     }
 
     Production with(KeyPair key) {
-        return new Production(isMining, Optional.of(key), isTakingOver, rewardTo, signerRecord, otherRecords);
+        return new Production(
+                isMining, Optional.of(key), isTakingOver, rewardTo, signerRecord, otherRecords, lacksSignatures);
     }
 
     Production takingOver() {
-        return new Production(isMining, validator, true, rewardTo, signerRecord, otherRecords);
+        return new Production(isMining, validator, true, rewardTo, signerRecord, otherRecords, lacksSignatures);
     }
 
     Production rewarding(String address) {
-        return new Production(isMining, validator, isTakingOver, Optional.of(address), signerRecord, otherRecords);
+        return new Production(
+                isMining, validator, isTakingOver, Optional.of(address), signerRecord, otherRecords, lacksSignatures);
     }
 
     Production recordedIn(Path file) {
-        return new Production(isMining, validator, isTakingOver, rewardTo, Optional.of(file), otherRecords);
+        return new Production(
+                isMining, validator, isTakingOver, rewardTo, Optional.of(file), otherRecords, lacksSignatures);
     }
 
     Production alsoRecordedIn(Path file) {
@@ -136,6 +126,11 @@ public record Production(
                 isTakingOver,
                 rewardTo,
                 signerRecord,
-                Stream.concat(otherRecords.stream(), Stream.of(file)).toList());
+                Stream.concat(otherRecords.stream(), Stream.of(file)).toList(),
+                lacksSignatures);
+    }
+
+    Production lackingSignatures() {
+        return new Production(isMining, validator, isTakingOver, rewardTo, signerRecord, otherRecords, true);
     }
 }

@@ -1,6 +1,7 @@
 package org.kindling.cli.wallet.file;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.KeptKey;
@@ -63,10 +64,15 @@ public final class WalletPassphraseCommand implements Runnable {
             NodeKey.replace(target, key, chosen);
         } else {
             WalletFile.replace(target, key, chosen);
-            KeptKey.ofLastUser(target).ifPresent(copy -> {
+            List<Path> wallets = KeptKey.withCopiesOfUsers(target);
+            for (Path copy : wallets.subList(1, wallets.size())) {
                 WalletFile.replace(copy, key, chosen);
                 printer.message("the peer's copy, '" + copy + "', is changed in the same way");
-            });
+            }
+            if (wallets.stream().noneMatch(KeptKey::isLatest)) {
+                printer.message("warning: a peer keeps a copy of this key, which was not found and is unchanged; run"
+                        + " this command also for the wallet in DIR.validator, beside its data directory");
+            }
         }
         printer.message("'" + target + "' is " + (isRemoved ? "not encrypted any more" : encrypted(isNodeKey)));
         if (printer.isJson()) {

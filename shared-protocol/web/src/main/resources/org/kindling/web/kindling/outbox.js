@@ -169,7 +169,7 @@ export class Outbox {
    * @param {OnFinal} [onFinal] awaited before the removal, so a crash or a second outbox can repeat the call
    */
   async flush(onFinal) {
-    /** A peer without the whole history cannot look for a twin or a rival, but takes the other payments. @type {unknown} */
+    /** A peer without the whole history cannot search it, but takes the other payments. @type {unknown} */
     let postponed;
     for (const {ticket} of this.#store.read()) {
       try {

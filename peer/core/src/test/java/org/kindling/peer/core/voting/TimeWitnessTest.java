@@ -277,8 +277,8 @@ final class TimeWitnessTest {
                         .sign(admin)));
         signedWithin(20, founder);
 
-        PeerFixture candidate = running(
-                founder.restartedWith(laterMillis, RecoveredState.Signatures.ON_DISK, to -> to.validator = key));
+        PeerFixture candidate =
+                running(founder.restartedWith(laterMillis, StoredState.Signatures.ON_DISK, to -> to.validator = key));
         candidate.linked(1);
         signedWithin(10, candidate);
 

@@ -125,6 +125,7 @@ public enum EntryKind {
     }
 
     /** The entry of the whole network. */
+    @SuppressWarnings("EnumOrdinal")
     public Address at() {
         require(Scope.NETWORK);
         return OF_NETWORK[ordinal()];

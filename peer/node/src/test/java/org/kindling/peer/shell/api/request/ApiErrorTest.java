@@ -2,15 +2,15 @@ package org.kindling.peer.shell.api.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import org.kindling.api.problem.ProblemDetails;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Expiry;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.kindling.api.problem.ProblemDetails;
 import org.kindling.http.Problem;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Expiry;
 
 final class ApiErrorTest {
     @ParameterizedTest

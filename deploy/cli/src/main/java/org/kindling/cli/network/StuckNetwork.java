@@ -144,7 +144,7 @@ public record StuckNetwork(
                                 .isPresent())) {
             LoggerFactory.getLogger(StuckNetwork.class)
                     .warn(
-                            "this administrator has joined during the stall, so phones will need new links and no proof file can be made; if possible, let an earlier one sign");
+                            "this administrator has joined during the stall, so phones will need new wallet links and no proof file can be made; if possible, let an earlier one sign");
         }
     }
 

@@ -19,8 +19,9 @@ final class RareTour {
     RareTour(Observer observer, ClubTour.Starter starter) throws IOException {
         see = observer;
         see.run("network create stalled --out {dir}/stalled --slot 500ms --profile private --admins 3 --validators 2");
-        see.run("network create staked --out {dir}/staked --slot 500ms --unstake-delay 1s");
+        // At once: in an older network, one of two validators waits for a link before it signs.
         stalled = starter.start("peer --network {dir}/stalled --validator {dir}/stalled/validator-1.wallet" + STALLED);
+        see.run("network create staked --out {dir}/staked --slot 500ms --unstake-delay 1s");
         staked = starter.start("peer --network {dir}/staked --validator " + OWNER + STAKED);
     }
 

@@ -11,6 +11,12 @@ module.exports = [
   {
     files: ['shared-protocol/web/**/*.js'],
     languageOptions: {sourceType: 'module'},
-    rules: {'no-unused-vars': ['error', {vars: 'all'}], eqeqeq: 'error', 'max-len': ['error', 120]}
+    rules: {
+      'no-unused-vars': ['error', {vars: 'all'}],
+      eqeqeq: 'error',
+      'max-len': ['error', 120],
+      // The window has these names, so the type checker misses a local one that is gone.
+      'no-restricted-globals': ['error', 'status', 'name', 'length', 'event', 'top', 'origin', 'open', 'close']
+    }
   }
 ];

@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {Outbox, addressOf, isOpen, transactionOf} from 'kindling-client';
-import {codeOf, keptPinned, parseCode, pinned} from '../../main/resources/org/kindling/web/wallet/handover.js';
+import {
+  codeOf,
+  isBehindGap,
+  keptPinned,
+  parseCode,
+  pinned
+} from '../../main/resources/org/kindling/web/wallet/handover.js';
 import {key, seeded, seeds} from '../support/ledger.js';
 import {Network} from '../support/network.js';
 
@@ -111,6 +117,40 @@ test('a copied payment gives way to an equal one of another device, but not to i
       ['displaced', 'sent-elsewhere']
     );
   }
+});
+
+test('a copied payment is known to wait for a nonce that none has', context => {
+  const phone = device(new Network(context));
+  ['dues', 'beer'].forEach(reference => phone.outbox.add(payment(reference)));
+  const [dues, beer] = pinned(phone.read(), () => 3);
+  const withGap = [{...dues, state: 'expired'}, beer];
+
+  assert.deepEqual(
+    [isBehindGap([dues, beer], beer, 3), isBehindGap(withGap, beer, 3), isBehindGap(withGap, beer, 4)],
+    [false, true, false]
+  );
+});
+
+test('a copied repetition is not taken for the payment of another device by a phone that is behind', async context => {
+  const network = new Network(context);
+  const [phone, laptop] = [device(network), device(network)];
+  network.faultOf = url => (url.pathname === '/v1/txs' ? 'false-refusal' : undefined);
+  phone.outbox.add(payment('coffee'));
+  await phone.outbox.flush();
+  network.faultOf = () => undefined;
+  network.pass(RESEND_MILLIS);
+  laptop.outbox.add(payment('coffee'));
+  await laptop.outbox.flush();
+  network.produce({choose: count => count - 1});
+  network.pass(-300_000);
+  phone.outbox.add(payment('coffee'));
+  network.pass(300_000);
+  phone.handOver();
+
+  await phone.outbox.flush();
+  await phone.outbox.flush();
+
+  assert.deepEqual([made(network), phone.read().map(entry => entry.code)], [['coffee'], ['sent-elsewhere']]);
 });
 
 test('a code survives wrapping, and one that is cut or changed anywhere is refused', () => {

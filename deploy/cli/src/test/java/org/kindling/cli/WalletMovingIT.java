@@ -122,12 +122,20 @@ final class WalletMovingIT {
         String ofCarl = club.admin("me", "invite", "create", "--phone", "--name", "Carl");
         Phone invited = phone();
         invited.page.navigate(ofCarl);
-        invited.restore(WORDS_OF_A_STRANGER).hasBalance("98.00 EUR");
+        invited.restore(WORDS_OF_A_STRANGER).tap("Open that account");
+        invited.hasBalance("98.00 EUR");
         invited.page.navigate("about:blank");
         invited.page.navigate(ofCarl);
+        invited.tap("Open that account");
         pay(invited, "bill-after-an-invitation");
         invited.isFinal("bill-after-an-invitation");
         assertThat(club.at("me", "member", "list")).doesNotContain("Carl");
+
+        invited.page.navigate("about:blank");
+        invited.page.navigate(ofCarl);
+        invited.tap("Join as a new member");
+        invited.isFinal("Joined");
+        invited.hasBalance("0.00 EUR");
     }
 
     @Test

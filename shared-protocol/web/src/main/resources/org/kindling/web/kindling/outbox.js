@@ -83,7 +83,7 @@ function isMadeBy(entry, final) {
   if (final.id === entry.id || entry.attempts?.includes(final.id)) return true;
   if (entry.sharedNonce === undefined || !hasPayloadOf(entry, final.body)) return false;
   // An earlier release has stored no attempts.
-  if (!entry.isCopied) return !entry.attempts;
+  if (!entry.isCopied || (entry.attempts && !entry.sharedExpiry)) return !entry.attempts;
   // The nonce of a copy may be out of date, and then belongs to an earlier payment.
   const {expiry} = transactionOf(entry).body;
   return expiry === entry.sharedExpiry ? final.body.expiry === expiry : final.timeMillis >= entry.timeMillis;

@@ -51,18 +51,19 @@ function withOrigin(text) {
   return linkText({...link, peers: [...new Set([location.origin, ...link.peers])]});
 }
 
+/** @type {(text: string) => string} */
+export const withoutInvitation = text => linkText({...parseLink(text), invitation: undefined});
+
 /**
- * The wallet of words that sign for an account after a change of keys. An invitation would make them a second member.
- * @type {(text: string, words: string) => Promise<storage.Stored | undefined>}
+ * Whether a peer says that these words sign for the account of another key, as after a change of keys.
+ * @type {(link: string, words: string) => Promise<boolean>}
  */
-async function ofOtherAccount(text, words) {
-  const link = parseLink(text);
-  if (!link.invitation) return undefined;
+export async function signsForAccount(link, words) {
   try {
-    const found = await connected(linkText({...link, invitation: undefined}), words, true);
-    return found.account ? found : undefined;
+    const options = {key: await keyOfWords(words), patienceMillis: PATIENCE_MILLIS};
+    return (await Client.connect(withoutInvitation(link), options)).peers.all.some(peer => peer.account);
   } catch (error) {
-    if (hasCode(error, 'not-a-member')) return undefined;
+    if (hasCode(error, 'not-a-member')) return false;
     throw error;
   }
 }
@@ -74,7 +75,7 @@ async function ofOtherAccount(text, words) {
  * @returns {Promise<string>} the fingerprint
  */
 export async function createWithLink(link, words, isBackedUp) {
-  const created = (isBackedUp && (await ofOtherAccount(link, words))) || (await connected(link, words, isBackedUp));
+  const created = await connected(link, words, isBackedUp);
   // Another tab may have been faster, and its words may be written down already.
   return keep(created.client.fingerprint, stored => stored ?? created);
 }

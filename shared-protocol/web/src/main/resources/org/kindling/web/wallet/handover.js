@@ -24,6 +24,9 @@ const CODE_MILLIS = 86_400_000;
 /** Whether an entry may still take effect. @param {Entry} entry */
 export const isLive = entry => entry.state !== 'expired' && !entry.isVoid;
 
+/** Undefined until it is signed or copied. @param {Entry} entry */
+const nonceOf = entry => (entry.id ? transactionOf(entry).body.nonce : entry.sharedNonce);
+
 /**
  * Gives each entry that may still take effect one nonce for good, so that it can be copied.
  * @param {Entry[]} outbox
@@ -31,16 +34,16 @@ export const isLive = entry => entry.state !== 'expired' && !entry.isVoid;
  * @returns {Entry[]}
  */
 export function pinned(outbox, finalNonce) {
-  const taken = outbox
-    .filter(isOpen)
-    .map(entry => `${entry.sender} ${entry.id ? transactionOf(entry).body.nonce : entry.sharedNonce}`);
+  const taken = outbox.filter(isOpen).map(entry => `${entry.sender} ${nonceOf(entry)}`);
   /** @param {Entry} entry */
   const withNonce = entry => {
-    if (entry.id || entry.sharedNonce !== undefined) return entry;
+    if (entry.id || entry.sharedExpiry) return entry;
+    const sharedExpiry = Date.now() + VALID_MILLIS;
+    if (entry.sharedNonce !== undefined) return {...entry, sharedExpiry};
     let nonce = finalNonce(entry.sender);
     while (taken.includes(`${entry.sender} ${nonce}`)) nonce++;
     taken.push(`${entry.sender} ${nonce}`);
-    return {...entry, sharedNonce: nonce, sharedExpiry: Date.now() + VALID_MILLIS};
+    return {...entry, sharedNonce: nonce, sharedExpiry};
   };
   return keptPinned(outbox.map(entry => (isLive(entry) ? {...withNonce(entry), isCopied: true} : entry)));
 }
@@ -50,6 +53,20 @@ export function pinned(outbox, finalNonce) {
  * @param {Entry[]} outbox
  */
 export const keptPinned = outbox => outbox.map(entry => (entry.isCopied ? {...entry, isSignedHere: false} : entry));
+
+/**
+ * Whether a copied entry waits because an earlier one was not made, and no other payment has taken its nonce.
+ * @type {(outbox: Entry[], entry: Entry, finalNonce: number) => boolean}
+ */
+export function isBehindGap(outbox, entry, finalNonce) {
+  if (!entry.isCopied) return false;
+  const own = nonceOf(entry) ?? 0;
+  const taken = outbox.filter(other => other.sender === entry.sender && isOpen(other)).map(nonceOf);
+  for (let nonce = finalNonce; nonce < own; nonce++) {
+    if (!taken.includes(nonce)) return true;
+  }
+  return false;
+}
 
 /** @param {Uint8Array} content */
 const withChecksum = content => concat([content, tagged('wallet-handover', content).slice(0, CHECKSUM_BYTES)]);

@@ -3,6 +3,7 @@ import {decode, fromBase64, fromHex, isOpen, transactionOf} from '../kindling/in
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
 import {button, confirmation, fill, h, open, p} from './dom.js';
+import {isBehindGap} from './handover.js';
 import {t, when} from './language.js';
 import {moreScreen} from './more.js';
 import {payScreen} from './pay.js';
@@ -38,7 +39,8 @@ function line(wallet, body, ...rest) {
  * What an entry waits for, or why it has failed.
  * @type {(wallet: Wallet, entry: Entry) => string}
  */
-function progress({failure, validators, client, stored}, {ticket, state, code, sentMillis = Date.now()}) {
+function progress({failure, validators, client, stored}, entry) {
+  const {ticket, state, code, sentMillis = Date.now()} = entry;
   if (state === 'unproven') return t('unproven');
   if (state === 'refused' || state === 'expired') {
     return `${t(state === 'refused' ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
@@ -46,6 +48,7 @@ function progress({failure, validators, client, stored}, {ticket, state, code, s
   const forValidators = t(validators > 1 ? 'waitsForComputers' : 'waitsForComputer');
   if (hasCode(failure, 'unreachable')) return t(navigator.onLine ? 'waitsForReach' : 'waitsForConnection');
   if (hasCode(failure, 'stale', 'no-final-state')) return forValidators;
+  if (isBehindGap(stored.outbox, entry, stored.proven?.nonce ?? Infinity)) return t('waitsForNext');
   if (state === 'waiting') return t(failure ? 'waiting' : 'sending');
   const since = pendingSince.get(ticket) ?? sentMillis;
   pendingSince.set(ticket, since);

@@ -10,7 +10,7 @@ import {setHome} from './navigation.js';
 import {lastingOrigin, originFirst} from './origin.js';
 import {payScreen} from './pay.js';
 import {sentence} from './refusals.js';
-import {backUpScreen, elsewhereScreen, joinScreen, startScreen} from './start.js';
+import {backUpScreen, elsewhereScreen, joinScreen, secondAccountScreen, startScreen} from './start.js';
 import * as storage from './storage.js';
 import {Wallet} from './wallet.js';
 import '../lib/qr.js';
@@ -69,12 +69,19 @@ async function follow(text) {
   }
   wallet?.close();
   const client = renewed(stored.client, link);
-  await storage.update(fingerprint, now => {
-    // After a change of keys, the key of a member has no role of its own.
-    if (!now || !link.invitation || now.proven?.role || now.account) return now && {...now, client};
-    return {...now, client, invitation: text, outbox: now.outbox.filter(entry => entry.state !== 'refused')};
-  });
-  return use(fingerprint);
+  /** @param {boolean} isJoining */
+  const go = async isJoining => {
+    await storage.update(fingerprint, now => {
+      if (!now || !isJoining || now.proven?.role) return now && {...now, client};
+      const outbox = now.outbox.filter(entry => entry.state !== 'refused');
+      const own = now.account && {account: undefined, proven: undefined, history: []};
+      return {...now, ...own, client, invitation: text, outbox};
+    });
+    use(fingerprint);
+  };
+  // After a change of keys, the key of a member has no role of its own.
+  const isInDoubt = link.invitation && stored.account && !stored.proven?.role;
+  return isInDoubt ? restart({...secondAccountScreen(go), link: text}) : go(Boolean(link.invitation));
 }
 
 /**

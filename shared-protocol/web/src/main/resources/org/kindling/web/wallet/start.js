@@ -1,6 +1,6 @@
 // Before there is a wallet: the link, new or old words, and their backup.
 import {newWords, parseLink, parseWords, shownName} from '../kindling/index.js';
-import {createWithLink, restoreHere, takeOver} from './creation.js';
+import {createWithLink, restoreHere, signsForAccount, takeOver, withoutInvitation} from './creation.js';
 import {checkScreen} from './documents.js';
 import {VERBATIM, button, field, form, h, open, p} from './dom.js';
 import {t} from './language.js';
@@ -19,12 +19,12 @@ const inAppWarning = () =>
   !(/** @type {{standalone?: boolean}} */ (navigator).standalone) &&
   h('p', {class: 'card bad', role: 'alert'}, t('inApp'));
 
-/** @type {(restore: (words: string) => Promise<string>, onDone: OnDone) => HTMLElement} */
-function restoreButton(restore, onDone) {
+/** @type {(restore: (words: string) => unknown) => HTMLElement} */
+function restoreButton(restore) {
   const typed = h('textarea', {...VERBATIM, rows: '6', required: ''});
   const content = [
     p(t('restoreTrust', {host: location.host}), 'quiet'),
-    form(t('restore'), async () => onDone(await restore(await parseWords(typed.value))), field(t('yourWords'), typed))
+    form(t('restore'), async () => restore(await parseWords(typed.value)), field(t('yourWords'), typed))
   ];
   return button(t('haveWords'), () => open({title: t('restoreTitle'), content}));
 }
@@ -48,7 +48,7 @@ export function startScreen(onText, onDone) {
       p(t('begin')),
       scanner(onText),
       form(t('continue'), () => onText(link.value), field(t('pasteLink'), link)),
-      restoreButton(restoreHere, onDone),
+      restoreButton(async words => onDone(await restoreHere(words))),
       button(t('checkProof'), () => open(checkScreen()))
     ]
   };
@@ -61,17 +61,37 @@ export const elsewhereScreen = request => ({
   content: [inAppWarning(), p(t('elsewhere')), shared(request, t('request')), h('a', {href: '.'}, t('continueWithout'))]
 });
 
+/**
+ * For an invitation, and words that sign for an account already.
+ * @type {(onChoice: (isJoining: boolean) => unknown) => Screen}
+ */
+export const secondAccountScreen = onChoice => ({
+  title: t('welcome'),
+  content: [
+    p(t('hasAccount')),
+    button(t('keepAccount'), () => onChoice(false), 'main'),
+    button(t('joinAsNew'), () => onChoice(true))
+  ]
+});
+
 /** @type {(text: string, onDone: OnDone) => Screen} */
 export function joinScreen(text, onDone) {
   const {invitation} = parseLink(text);
   const create = async () => onDone(await createWithLink(text, await newWords(), false));
+  /** @param {string} words */
+  const restore = async words => {
+    /** @param {boolean} isJoining */
+    const use = async isJoining =>
+      onDone(await createWithLink(isJoining ? text : withoutInvitation(text), words, true));
+    return invitation && (await signsForAccount(text, words)) ? open(secondAccountScreen(use)) : use(true);
+  };
   return {
     title: invitation?.name ? t('welcomeName', {name: shownName(invitation.name)}) : t('welcome'),
     content: [
       inAppWarning(),
       p(`${invitation ? `${t('invited')} ` : ''}${t('introduction')}`),
       button(t(invitation ? 'join' : 'create'), create, 'main'),
-      restoreButton(words => createWithLink(text, words, true), onDone),
+      restoreButton(restore),
       codeButton(onDone)
     ]
   };

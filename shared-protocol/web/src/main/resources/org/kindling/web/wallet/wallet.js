@@ -323,7 +323,7 @@ export class Wallet {
     this.failure = undefined;
     this.#onChange();
     const {invitation, outbox} = this.stored;
-    if (invitation && !status && !outbox.some(isJoin)) {
+    if (invitation && !member.isKnown && !outbox.some(isJoin)) {
       const {publicKey} = this.key;
       await this.outbox.add({join: credentialOf(parseLink(invitation), publicKey)}, publicKey, JOIN_TICKET);
     }

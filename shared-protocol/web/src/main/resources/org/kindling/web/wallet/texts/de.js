@@ -43,6 +43,10 @@ export default {
   welcome: 'Willkommen',
   welcomeName: 'Willkommen, {name}',
   invited: 'Du bist eingeladen.',
+  hasAccount:
+    'Diese Wörter öffnen hier schon ein Konto. Mit der Einladung entstünde ein zweites Mitglied mit leerem Konto.',
+  keepAccount: 'Dieses Konto öffnen',
+  joinAsNew: 'Als neues Mitglied beitreten',
   introduction:
     'Diese Seite wird deine Wallet: Du siehst dein Guthaben, zahlst und erhältst Geld. Es gibt kein Passwort, ' +
     'und dein Schlüssel bleibt auf diesem Gerät.',
@@ -92,6 +96,7 @@ export default {
   waitsForConnection: 'Wartet auf eine Verbindung',
   waitsForReach: 'Wartet, bis der Computer des Vereins läuft und erreichbar ist',
   waitsForComputer: 'Wartet, bis der Computer des Vereins läuft',
+  waitsForNext: 'Wird nach deiner nächsten Zahlung ausgeführt',
   waitsForComputers: 'Wartet, bis genug Computer des Vereins laufen',
   waiting: 'Wartet',
   refused: 'Abgelehnt.',

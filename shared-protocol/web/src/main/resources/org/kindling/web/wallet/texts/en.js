@@ -39,6 +39,10 @@ export default {
   welcome: 'Welcome',
   welcomeName: 'Welcome, {name}',
   invited: 'You are invited.',
+  hasAccount:
+    'These words already open an account here. The invitation would make a second member, with an empty account.',
+  keepAccount: 'Open that account',
+  joinAsNew: 'Join as a new member',
   introduction:
     'This page becomes your wallet: you see your balance, pay and get paid. There is no password, and your key ' +
     'stays on this device.',
@@ -86,6 +90,7 @@ export default {
   waitsForConnection: 'Waiting for a connection',
   waitsForReach: 'Waits until the club’s computer is on and can be reached',
   waitsForComputer: 'Waits until the club’s computer is on',
+  waitsForNext: 'Is made after your next payment',
   waitsForComputers: 'Waits until enough of the club’s computers are on',
   waiting: 'Waiting',
   refused: 'Refused.',

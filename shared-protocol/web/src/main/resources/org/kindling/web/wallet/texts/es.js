@@ -42,6 +42,10 @@ export default {
   welcome: 'Hola',
   welcomeName: 'Hola, {name}',
   invited: 'Tienes una invitación.',
+  hasAccount:
+    'Estas palabras ya abren una cuenta aquí. La invitación crearía un segundo miembro, con una cuenta vacía.',
+  keepAccount: 'Abrir esa cuenta',
+  joinAsNew: 'Unirse como miembro nuevo',
   introduction:
     'Esta página será tu monedero: ves tu saldo, pagas y cobras. No hay contraseña, y tu clave se queda en este ' +
     'dispositivo.',
@@ -90,6 +94,7 @@ export default {
   waitsForConnection: 'Esperando conexión',
   waitsForReach: 'Espera a que el ordenador del club esté encendido y accesible',
   waitsForComputer: 'Espera a que el ordenador del club esté encendido',
+  waitsForNext: 'Se hará después de tu próximo pago',
   waitsForComputers: 'Espera a que haya suficientes ordenadores del club encendidos',
   waiting: 'En espera',
   refused: 'Rechazado.',

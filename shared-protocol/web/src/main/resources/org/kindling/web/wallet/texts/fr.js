@@ -43,6 +43,10 @@ export default {
   welcome: 'Bienvenue',
   welcomeName: 'Bienvenue, {name}',
   invited: 'Vous avez reçu une invitation.',
+  hasAccount:
+    'Ces mots ouvrent déjà un compte ici. L’invitation créerait un second membre, avec un compte vide.',
+  keepAccount: 'Ouvrir ce compte',
+  joinAsNew: 'Adhérer comme nouveau membre',
   introduction:
     'Cette page devient votre portefeuille : vous voyez votre solde, payez et recevez de l’argent. Il n’y a pas ' +
     'de mot de passe, et votre clé reste sur cet appareil.',
@@ -91,6 +95,7 @@ export default {
   waitsForConnection: 'En attente d’une connexion',
   waitsForReach: 'Attend que l’ordinateur du club soit allumé et joignable',
   waitsForComputer: 'Attend que l’ordinateur du club soit allumé',
+  waitsForNext: 'Sera effectué après votre prochain paiement',
   waitsForComputers: 'Attend qu’assez d’ordinateurs du club soient allumés',
   waiting: 'En attente',
   refused: 'Refusé.',

@@ -69,24 +69,40 @@ public record KeptKey(Path data) {
             for (Path each : withCopies(wallet)) {
                 if (!real(each).equals(real(copy))) {
                     mark(each);
-                } else if (isLatest(each)) {
-                    Files.deleteIfExists(markOf(each));
                 }
             }
         } catch (IOException e) {
             messages.accept("warning: '" + wallet + "' must stay where it is, because '" + directory()
                     + "' cannot be written: " + FileFailure.reason(e));
+            if (replacesLost && !Files.exists(copy)) {
+                // No copy can ever replace the lost one here.
+                unmark(wallet);
+            }
         }
         return Optional.of(copy).filter(Files::isRegularFile);
+    }
+
+    /** After a run, with the key unlocked: a copy that has the latest history still counts if it is moved. */
+    public void release() {
+        find().filter(KeptKey::isLatest).ifPresent(KeptKey::unmark);
+    }
+
+    private static void unmark(Path wallet) {
+        try {
+            Files.deleteIfExists(markOf(wallet));
+        } catch (IOException keepsTheDoubt) {
+            // The next start says so.
+        }
     }
 
     /** The history comes first, so that a start that fails leaves no copy which claims to know more than it does. */
     private void create(Path copy, Path wallet, boolean replacesLost) throws IOException {
         PrivateFiles.createDirectory(directory());
-        Optional<SignerFile> history = history(wallet);
-        if (replacesLost) {
+        Optional<SignerFile> history = history(wallet).filter(known -> !replacesLost);
+        if (!isLatest(wallet) && !isUnused(wallet)) {
             mark(copy);
-        } else if (history.isPresent()) {
+        }
+        if (history.isPresent()) {
             history.get().write(Production.signerRecordOf(copy));
         }
         PrivateFiles.rewrite(copy, Files.readAllBytes(wallet));

@@ -47,6 +47,16 @@ public final class ValidatorKey implements Closeable {
         return locked(file, WalletFile.read(file));
     }
 
+    /** Fails if a peer has locked one of these files. */
+    public static void requireUnused(List<Path> files) {
+        List<FileChannel> channels = new ArrayList<>();
+        try {
+            files.stream().filter(Files::isWritable).forEach(file -> lock(file, channels));
+        } finally {
+            close(channels);
+        }
+    }
+
     private static ValidatorKey locked(Path file, KeyPair key) {
         return new ValidatorKey(key).alsoLocking(List.of(file));
     }
@@ -54,7 +64,7 @@ public final class ValidatorKey implements Closeable {
     /** Locks these copies of the wallet, too; after a failure nothing is locked. */
     public ValidatorKey alsoLocking(List<Path> files) {
         try {
-            files.stream().filter(Files::isWritable).forEach(this::lock);
+            files.stream().filter(Files::isWritable).forEach(file -> lock(file, channels));
             return this;
         } catch (CommandFailed e) {
             close();
@@ -62,7 +72,7 @@ public final class ValidatorKey implements Closeable {
         }
     }
 
-    private void lock(Path file) {
+    private static void lock(Path file, List<FileChannel> channels) {
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
             channels.add(channel);
@@ -91,6 +101,10 @@ public final class ValidatorKey implements Closeable {
 
     @Override
     public void close() {
+        close(channels);
+    }
+
+    private static void close(List<FileChannel> channels) {
         for (FileChannel channel : channels) {
             try {
                 channel.close();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.KeptKey;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
@@ -181,7 +182,10 @@ public final class PeerService {
         try {
             serve(production.addTo(options, key), command, whenReady);
         } finally {
-            key.ifPresent(ValidatorKey::close);
+            if (key.isPresent()) {
+                key.get().close();
+                new KeptKey(options.directory()).release();
+            }
         }
     }
 

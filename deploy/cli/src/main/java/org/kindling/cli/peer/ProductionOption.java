@@ -107,6 +107,9 @@ public final class ProductionOption {
         boolean isMovedAway = Files.notExists(named);
         Path first = isMovedAway ? kept.find().filter(copy -> isStored).orElseThrow(() -> missing(named, data)) : named;
         Consumer<String> messages = new Printer(command)::message;
+        if (Files.isRegularFile(first)) {
+            ValidatorKey.requireUnused(kept.withCopies(first));
+        }
         isCopyLost = kept.isCopyLost(first);
         if (isCopyLost && !isTakingOver) {
             messages.accept("warning: a peer has kept a copy of this key in DIR.validator beside its data directory,"

@@ -68,6 +68,8 @@ final class KeptKeyTest {
         Path unused = kept("backup").take(wallet, true, message -> {}).orElseThrow();
 
         assertThat(kept("backup").withCopies(unused)).containsExactly(unused, inUse);
+        Files.delete(inUse);
+        assertThat(kept("backup").isCopyLost(wallet)).isTrue();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetSocketAddress;
@@ -86,7 +87,8 @@ final class WalletMovingIT {
     @Test
     void theWordsAloneRestoreAWalletAtAnotherUrlOfTheClubAndAStrangerLearnsNothing() throws Exception {
         found("club.test");
-        Phone anna = withMoney(phone().join(club.invitation("Anna", "member")));
+        String spent = club.invitation("Anna", "member");
+        Phone anna = withMoney(phone().join(spent));
         club.kill("second");
         Phone next = phone();
         next.page.navigate(club.url("me"));
@@ -130,6 +132,13 @@ final class WalletMovingIT {
         pay(invited, "bill-after-an-invitation");
         invited.isFinal("bill-after-an-invitation");
         assertThat(club.at("me", "member", "list")).doesNotContain("Carl");
+
+        invited.page.navigate("about:blank");
+        invited.page.navigate(spent.replace(club.url("second"), club.url("me")));
+        invited.tap("Join as a new member");
+        invited.page.getByRole(AriaRole.ALERT).waitFor();
+        invited.tap("Open that account");
+        invited.hasBalance("97.00 EUR");
 
         invited.page.navigate("about:blank");
         invited.page.navigate(ofCarl);

@@ -55,13 +55,19 @@ function withOrigin(text) {
 export const withoutInvitation = text => linkText({...parseLink(text), invitation: undefined});
 
 /**
+ * Fails if a private network does not let these words in by this link.
+ * @type {(link: string, words: string) => Promise<Client>}
+ */
+export const signIn = async (link, words) =>
+  Client.connect(link, {key: await keyOfWords(words), patienceMillis: PATIENCE_MILLIS});
+
+/**
  * Whether a peer says that these words sign for the account of another key, as after a change of keys.
  * @type {(link: string, words: string) => Promise<boolean>}
  */
 export async function signsForAccount(link, words) {
   try {
-    const options = {key: await keyOfWords(words), patienceMillis: PATIENCE_MILLIS};
-    return (await Client.connect(withoutInvitation(link), options)).peers.all.some(peer => peer.account);
+    return (await signIn(withoutInvitation(link), words)).peers.all.some(peer => peer.account);
   } catch (error) {
     if (hasCode(error, 'not-a-member')) return false;
     throw error;

@@ -1,6 +1,6 @@
 // Starts the wallet, and follows the link with which it was opened.
 import {hex, linkText, parseLink} from '../kindling/index.js';
-import {takeOver} from './creation.js';
+import {signIn, signsForAccount, takeOver} from './creation.js';
 import {changed, h, open, restart} from './dom.js';
 import {isCode} from './handover.js';
 import {homeScreen} from './home.js';
@@ -9,6 +9,7 @@ import {migrate} from './migration.js';
 import {setHome} from './navigation.js';
 import {lastingOrigin, originFirst} from './origin.js';
 import {payScreen} from './pay.js';
+import {accountScreen} from './recovery.js';
 import {sentence} from './refusals.js';
 import {backUpScreen, elsewhereScreen, joinScreen, secondAccountScreen, startScreen} from './start.js';
 import * as storage from './storage.js';
@@ -53,6 +54,12 @@ function use(fingerprint, request) {
   start(request);
 }
 
+/** Only the host of the page is believed which account the words open; elsewhere the member names it. */
+function useAccount(/** @type {string} */ fingerprint) {
+  use(fingerprint);
+  if (wallet && !wallet.stored.account) open(accountScreen(wallet, start));
+}
+
 /** @param {string} text a link to join or to pay */
 async function follow(text) {
   if (text.includes('#pay=')) {
@@ -65,23 +72,33 @@ async function follow(text) {
   const stored = storage.read(fingerprint);
   if (!stored) {
     const origin = await lastingOrigin(link.peers);
-    return origin ? location.replace(linkText(link, `${origin}/`)) : restart({...joinScreen(text, use), link: text});
+    if (origin) return location.replace(linkText(link, `${origin}/`));
+    return restart({...joinScreen(text, use, useAccount), link: text});
   }
   wallet?.close();
   const client = renewed(stored.client, link);
   /** @param {boolean} isJoining */
-  const go = async isJoining => {
-    await storage.update(fingerprint, now => {
+  const keep = isJoining =>
+    storage.update(fingerprint, now => {
       if (!now || !isJoining || now.proven?.role) return now && {...now, client};
       const outbox = now.outbox.filter(entry => entry.state !== 'refused');
       const own = now.account && {account: undefined, proven: undefined, history: []};
       return {...now, ...own, client, invitation: text, outbox};
     });
-    use(fingerprint);
+  /** @param {boolean} isJoining */
+  const choose = async isJoining => {
+    // With a spent invitation, the wallet would be left without any account.
+    if (isJoining) await signIn(text, stored.words);
+    await keep(isJoining);
+    return isJoining ? use(fingerprint) : useAccount(fingerprint);
   };
   // After a change of keys, the key of a member has no role of its own.
-  const isInDoubt = link.invitation && stored.account && !stored.proven?.role;
-  return isInDoubt ? restart({...secondAccountScreen(go), link: text}) : go(Boolean(link.invitation));
+  const mayJoin = link.invitation && !stored.proven?.role;
+  if (mayJoin && (stored.account || (!stored.invitation && (await signsForAccount(text, stored.words))))) {
+    return restart({...secondAccountScreen(choose), link: text});
+  }
+  await keep(Boolean(link.invitation));
+  return use(fingerprint);
 }
 
 /**

@@ -74,15 +74,17 @@ export const secondAccountScreen = onChoice => ({
   ]
 });
 
-/** @type {(text: string, onDone: OnDone) => Screen} */
-export function joinScreen(text, onDone) {
+/** @type {(text: string, onDone: OnDone, onAccount: OnDone) => Screen} */
+export function joinScreen(text, onDone, onAccount) {
   const {invitation} = parseLink(text);
   const create = async () => onDone(await createWithLink(text, await newWords(), false));
   /** @param {string} words */
   const restore = async words => {
     /** @param {boolean} isJoining */
     const use = async isJoining =>
-      onDone(await createWithLink(isJoining ? text : withoutInvitation(text), words, true));
+      isJoining
+        ? onDone(await createWithLink(text, words, true))
+        : onAccount(await createWithLink(withoutInvitation(text), words, true));
     return invitation && (await signsForAccount(text, words)) ? open(secondAccountScreen(use)) : use(true);
   };
   return {

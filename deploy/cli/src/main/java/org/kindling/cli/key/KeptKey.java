@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileFailure;
@@ -38,29 +41,79 @@ public record KeptKey(Path data) {
         return SigningKeyFile.in(data).map(last -> file(last.key())).filter(Files::isRegularFile);
     }
 
+    /** What one start has changed. It holds only if the peer gets to write its history. */
+    public static final class Taken {
+        private final Path wallet;
+        private final Optional<SignerFile> historyBefore;
+        private final Deque<Path> created = new ArrayDeque<>();
+        private @Nullable Path copy;
+        private boolean replacesLost;
+
+        private Taken(Path wallet) {
+            this.wallet = wallet;
+            this.historyBefore = history(wallet);
+        }
+
+        /** It has the same encryption as the wallet. */
+        public Optional<Path> copy() {
+            return Optional.ofNullable(copy).filter(Files::isRegularFile);
+        }
+
+        /** Confirms or undoes the changes, once the peer has stopped and the key is unlocked. */
+        public void release() {
+            Optional<Path> used = copy().filter(own -> history(own).isPresent() && isLatest(own));
+            if (used.isPresent()) {
+                // Without the mark, it also counts after a move.
+                delete(markOf(used.get()));
+            } else if (Files.isRegularFile(wallet)) {
+                created.forEach(Taken::delete);
+                if (replacesLost && !history(wallet).equals(historyBefore)) {
+                    // The take-over has taken effect, where no copy can be written.
+                    delete(markOf(wallet));
+                }
+            }
+        }
+
+        private void mark(Path file) throws IOException {
+            if (!Files.exists(markOf(file))) {
+                PrivateFiles.write(markOf(file), MARK.getBytes(StandardCharsets.US_ASCII));
+                created.push(markOf(file));
+            }
+        }
+
+        private static void delete(Path file) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException keepsTheDoubt) {
+                // The next start says so.
+            }
+        }
+    }
+
     /**
      * Copies the wallet if it needs a copy, or has one. It must not be locked yet ({@link ValidatorKey}).
      *
      * @param isLasting whether later starts use this wallet, too
-     * @return the copy, which has the same encryption
      */
-    public Optional<Path> take(Path wallet, boolean isLasting, Consumer<String> messages) {
+    public Taken take(Path wallet, boolean isLasting, Consumer<String> messages) {
+        Taken taken = new Taken(wallet);
         if (!Files.isRegularFile(wallet)) {
-            return Optional.empty();
+            return taken;
         }
-        boolean replacesLost = isCopyLost(wallet);
-        boolean needsCopy = replacesLost || (isLasting && isAmongKeysOfFounder(wallet));
+        taken.replacesLost = isCopyLost(wallet);
+        boolean needsCopy = taken.replacesLost || (isLasting && isAmongKeysOfFounder(wallet));
         if (!needsCopy && !Files.isDirectory(directory())) {
-            return Optional.empty();
+            return taken;
         }
         Path copy = file(WalletFile.publicKey(wallet));
         boolean isNew = !Files.exists(copy);
         if (isNew && !needsCopy) {
-            return Optional.empty();
+            return taken;
         }
+        taken.copy = copy;
         try {
             if (isNew) {
-                create(copy, wallet, replacesLost);
+                create(copy, taken);
                 messages.accept("the peer keeps a copy of its validator key in '" + directory()
                         + "', so the keys of the founder can be moved to a safe place");
             } else if (Files.mismatch(wallet, copy) >= 0) {
@@ -68,44 +121,27 @@ public record KeptKey(Path data) {
             }
             for (Path each : withCopies(wallet)) {
                 if (!real(each).equals(real(copy))) {
-                    mark(each);
+                    taken.mark(each);
                 }
             }
         } catch (IOException e) {
             messages.accept("warning: '" + wallet + "' must stay where it is, because '" + directory()
                     + "' cannot be written: " + FileFailure.reason(e));
-            if (replacesLost && !Files.exists(copy)) {
-                // No copy can ever replace the lost one here.
-                unmark(wallet);
-            }
         }
-        return Optional.of(copy).filter(Files::isRegularFile);
+        return taken;
     }
 
-    /** After a run, with the key unlocked: a copy that has the latest history still counts if it is moved. */
-    public void release() {
-        find().filter(KeptKey::isLatest).ifPresent(KeptKey::unmark);
-    }
-
-    private static void unmark(Path wallet) {
-        try {
-            Files.deleteIfExists(markOf(wallet));
-        } catch (IOException keepsTheDoubt) {
-            // The next start says so.
+    /** Marked and without a history, so that it does not count if the process is killed before the peer signs. */
+    private void create(Path copy, Taken taken) throws IOException {
+        if (!Files.exists(directory())) {
+            PrivateFiles.createDirectory(directory());
+            taken.created.push(directory());
         }
-    }
-
-    /** The history comes first, so that a start that fails leaves no copy which claims to know more than it does. */
-    private void create(Path copy, Path wallet, boolean replacesLost) throws IOException {
-        PrivateFiles.createDirectory(directory());
-        Optional<SignerFile> history = history(wallet).filter(known -> !replacesLost);
-        if (!isLatest(wallet) && !isUnused(wallet)) {
-            mark(copy);
+        if (!isUnused(taken.wallet)) {
+            taken.mark(copy);
         }
-        if (history.isPresent()) {
-            history.get().write(Production.signerRecordOf(copy));
-        }
-        PrivateFiles.rewrite(copy, Files.readAllBytes(wallet));
+        PrivateFiles.rewrite(copy, Files.readAllBytes(taken.wallet));
+        taken.created.push(copy);
     }
 
     /** The wallet first, then the copy of this peer and those that {@link #withCopiesOfUsers} finds; each once. */
@@ -170,12 +206,6 @@ public record KeptKey(Path data) {
             return file.toRealPath();
         } catch (IOException reportedByTheStart) {
             return file;
-        }
-    }
-
-    private static void mark(Path wallet) throws IOException {
-        if (!Files.exists(markOf(wallet))) {
-            PrivateFiles.write(markOf(wallet), MARK.getBytes(StandardCharsets.US_ASCII));
         }
     }
 

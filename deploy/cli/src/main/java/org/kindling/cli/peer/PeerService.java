@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.key.KeptKey;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
@@ -178,14 +177,13 @@ public final class PeerService {
 
     /** Runs the peer until the process is asked to end. */
     public void run(PeerOptions options, CommandSpec command, Consumer<RunningPeer> whenReady) {
-        Optional<ValidatorKey> key = production.openKey(options.directory(), command);
+        Optional<ValidatorKey> key = Optional.empty();
         try {
+            key = production.openKey(options.directory(), command);
             serve(production.addTo(options, key), command, whenReady);
         } finally {
-            if (key.isPresent()) {
-                key.get().close();
-                new KeptKey(options.directory()).release();
-            }
+            key.ifPresent(ValidatorKey::close);
+            production.releaseCopy();
         }
     }
 

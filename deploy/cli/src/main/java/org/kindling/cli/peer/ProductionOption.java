@@ -66,6 +66,7 @@ public final class ProductionOption {
 
     private boolean isKeyKept;
     private boolean isCopyLost;
+    private KeptKey.@Nullable Taken taken;
 
     void validateWith(Path wallet) {
         validator = wallet;
@@ -95,6 +96,13 @@ public final class ProductionOption {
                 ValidatorKey.open(wallets.get(0), passphrase).alsoLocking(wallets.subList(1, wallets.size())));
     }
 
+    /** After {@link #openKey}, also if that has failed, and after the key is closed. */
+    void releaseCopy() {
+        if (taken != null) {
+            taken.release();
+        }
+    }
+
     private List<Path> wallets(Path named, Path data, CommandSpec command) {
         KeptKey kept = new KeptKey(data);
         boolean isStored = new StoredOptions(data)
@@ -116,7 +124,7 @@ public final class ProductionOption {
                     + " and only that has the latest history; put it beside '" + data
                     + "', or else this peer counts as a restored backup");
         } else {
-            kept.take(first, isStored || isKeyKept, messages);
+            taken = kept.take(first, isStored || isKeyKept, messages);
         }
         return Stream.concat(kept.withCopies(first).stream(), Stream.of(named).filter(gone -> isMovedAway))
                 .toList();

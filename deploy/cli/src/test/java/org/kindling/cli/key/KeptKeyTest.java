@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
@@ -61,15 +63,42 @@ final class KeptKeyTest {
     }
 
     @Test
-    void aStartThatFailsLeavesACopyThatLeadsToTheOneInUse() throws IOException {
+    void aStartThatIsRefusedLeavesNothing() throws IOException {
+        Path wallet = create("private");
+        run("me", wallet);
+        List<Path> before = files();
+
+        kept("backup").take(wallet, true, message -> {}).release();
+
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void theCopyOfAStartThatWasKilledCountsNowhere() throws IOException {
         Path wallet = create("private");
         Path inUse = run("me", wallet);
+        kept("backup").take(wallet, true, message -> {});
 
-        Path unused = kept("backup").take(wallet, true, message -> {}).orElseThrow();
+        Files.move(inUse.getParent(), directory.resolve("gone"));
+        Files.move(directory.resolve("backup.validator"), inUse.getParent());
 
-        assertThat(kept("backup").withCopies(unused)).containsExactly(unused, inUse);
-        Files.delete(inUse);
-        assertThat(kept("backup").isCopyLost(wallet)).isTrue();
+        assertThat(kept("me").isCopyLost(wallet)).isTrue();
+        assertThat(kept("me").isCopyLost(inUse)).isTrue();
+    }
+
+    @Test
+    void whereNoCopyCanBeWrittenATakeOverEndsTheDoubtOnlyOnceItHasSigned() throws IOException {
+        Path wallet = create("private");
+        Files.move(run("me", wallet).getParent(), directory.resolve("gone"));
+        Files.createFile(directory.resolve("other.validator"));
+
+        kept("other").take(wallet, true, message -> {}).release();
+        assertThat(kept("other").isCopyLost(wallet)).isTrue();
+
+        KeptKey.Taken taken = kept("other").take(wallet, true, message -> {});
+        record("other", wallet);
+        taken.release();
+        assertThat(kept("other").isCopyLost(wallet)).isFalse();
     }
 
     @Test
@@ -83,12 +112,23 @@ final class KeptKeyTest {
 
     /** Leaves the files that a peer in this directory leaves, and returns its copy. */
     private Path run(String data, Path wallet) throws IOException {
-        Path copy = kept(data).take(wallet, true, message -> {}).orElseThrow();
+        KeptKey.Taken taken = kept(data).take(wallet, true, message -> {});
+        record(data, wallet);
+        taken.release();
+        return taken.copy().orElseThrow();
+    }
+
+    private void record(String data, Path wallet) throws IOException {
         for (Path each : kept(data).withCopies(wallet)) {
             new SignerFile("ab", "cd", kept(data).data().toString(), Optional.empty())
                     .write(Production.signerRecordOf(each));
         }
-        return copy;
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.sorted().toList();
+        }
     }
 
     private KeptKey kept(String data) {
@@ -102,6 +142,6 @@ final class KeptKeyTest {
     }
 
     private Optional<Path> take(Path wallet, boolean isLasting) {
-        return kept("me").take(wallet, isLasting, message -> {});
+        return kept("me").take(wallet, isLasting, message -> {}).copy();
     }
 }

@@ -23,6 +23,7 @@ import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.VouchedBlock;
 import org.kindling.protocol.ledger.Height;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Which port {@code kindling peer} would open; no peer is started. */
 final class ListenOptionTest {
@@ -104,8 +105,10 @@ final class ListenOptionTest {
                 .parseArgs(words)
                 .asCommandLineList()
                 .get(1);
-        PeerService service = (PeerService) peer.getMixins().get("service");
-        return ((ListenOption) peer.getMixins().get("listening")).choose(service.options(data), service.isProxied());
+        Map<String, CommandSpec> parts =
+                peer.getCommandSpec().mixins().get("peer").mixins();
+        PeerService service = (PeerService) parts.get("service").userObject();
+        return ((ListenOption) parts.get("listening").userObject()).choose(service.options(data), service.isProxied());
     }
 
     private static String summary(ListenOption.Choice choice) {

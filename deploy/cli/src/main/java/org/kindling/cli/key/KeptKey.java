@@ -61,7 +61,7 @@ public record KeptKey(Path data) {
 
         /** Confirms or undoes the changes, once the peer has stopped and the key is unlocked. */
         public void release() {
-            Optional<Path> used = copy().filter(own -> history(own).isPresent() && isLatest(own));
+            Optional<Path> used = copy().filter(KeptKey::isOfLastUser);
             if (used.isPresent()) {
                 // Without the mark, it also counts after a move.
                 delete(markOf(used.get()));
@@ -131,14 +131,17 @@ public record KeptKey(Path data) {
         return taken;
     }
 
-    /** Marked and without a history, so that it does not count if the process is killed before the peer signs. */
+    /** If the process is killed before the peer signs, the copy knows as much as the wallet, or does not count. */
     private void create(Path copy, Taken taken) throws IOException {
         if (!Files.exists(directory())) {
             PrivateFiles.createDirectory(directory());
             taken.created.push(directory());
         }
-        if (!isUnused(taken.wallet)) {
+        if (!isLatest(taken.wallet) && !isUnused(taken.wallet)) {
             taken.mark(copy);
+        } else if (taken.historyBefore.isPresent() && !Files.exists(Production.signerRecordOf(copy))) {
+            taken.historyBefore.get().write(Production.signerRecordOf(copy));
+            taken.created.push(Production.signerRecordOf(copy));
         }
         PrivateFiles.rewrite(copy, Files.readAllBytes(taken.wallet));
         taken.created.push(copy);
@@ -181,8 +184,11 @@ public record KeptKey(Path data) {
 
     /** Whether no other copy was used after this one. */
     public static boolean isLatest(Path wallet) {
-        return !Files.exists(markOf(wallet))
-                || ofLastUser(wallet).map(KeptKey::real).equals(Optional.of(real(wallet)));
+        return !Files.exists(markOf(wallet)) || isOfLastUser(wallet);
+    }
+
+    private static boolean isOfLastUser(Path copy) {
+        return ofLastUser(copy).map(KeptKey::real).equals(Optional.of(real(copy)));
     }
 
     private static Optional<SignerFile> history(Path wallet) {

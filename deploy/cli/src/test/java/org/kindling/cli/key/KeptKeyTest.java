@@ -74,6 +74,21 @@ final class KeptKeyTest {
     }
 
     @Test
+    void theFirstCopyOfAUsedKeyCountsAtOnceUnlessItsStartIsRefused() throws IOException {
+        Path wallet = create("private");
+        record("me", wallet);
+        List<Path> before = files();
+        kept("backup").take(wallet, true, message -> {}).release();
+        assertThat(files()).isEqualTo(before);
+
+        take(wallet, /* isLasting= */ true);
+
+        assertThat(kept("me").isCopyLost(wallet)).isFalse();
+        Files.move(directory.resolve("me.validator"), directory.resolve("moved.validator"));
+        assertThat(kept("moved").isCopyLost(wallet)).isFalse();
+    }
+
+    @Test
     void theCopyOfAStartThatWasKilledCountsNowhere() throws IOException {
         Path wallet = create("private");
         Path inUse = run("me", wallet);

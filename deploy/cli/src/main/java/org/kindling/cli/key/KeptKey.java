@@ -137,7 +137,12 @@ public record KeptKey(Path data) {
             PrivateFiles.createDirectory(directory());
             taken.created.push(directory());
         }
-        if (!isLatest(taken.wallet) && !isUnused(taken.wallet)) {
+        // Later starts find, and mark, only the copy of a directory that a history names.
+        boolean isFound = taken.historyBefore
+                .map(last ->
+                        real(new KeptKey(Path.of(last.directory())).directory()).equals(real(directory())))
+                .orElse(true);
+        if (!(isFound && isLatest(taken.wallet)) && !isUnused(taken.wallet)) {
             taken.mark(copy);
         } else if (taken.historyBefore.isPresent() && !Files.exists(Production.signerRecordOf(copy))) {
             taken.historyBefore.get().write(Production.signerRecordOf(copy));

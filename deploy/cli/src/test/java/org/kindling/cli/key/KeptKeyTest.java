@@ -89,6 +89,16 @@ final class KeptKeyTest {
     }
 
     @Test
+    void theFirstCopyDoesNotCountBesideADirectoryThatHasNotSigned() throws IOException {
+        Path wallet = create("private");
+        record("me", wallet);
+
+        Path copy = kept("backup").take(wallet, true, message -> {}).copy().orElseThrow();
+
+        assertThat(kept("backup").isCopyLost(copy)).isTrue();
+    }
+
+    @Test
     void theCopyOfAStartThatWasKilledCountsNowhere() throws IOException {
         Path wallet = create("private");
         Path inUse = run("me", wallet);

@@ -122,7 +122,7 @@ public final class ProductionOption {
         if (isCopyLost && !isTakingOver) {
             messages.accept("warning: a peer has kept a copy of this key in DIR.validator beside its data directory,"
                     + " and only that has the latest history; put it beside '" + data
-                    + "', or else this peer counts as a restored backup");
+                    + "'. Until then, or if the copy there has a file .copied, this peer counts as a restored backup");
         } else {
             taken = kept.take(first, isStored || isKeyKept, messages);
         }

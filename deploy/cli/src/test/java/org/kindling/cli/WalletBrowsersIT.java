@@ -108,7 +108,7 @@ final class WalletBrowsersIT {
     }
 
     private void awaitBalance(String number) throws IOException {
-        browser.await("//*[@class='card']/*[@class='amount'][starts-with(., '" + number + "')]");
+        browser.await("//section//*[@class='amount'][starts-with(., '" + number + "')]");
     }
 
     private static String button(String name) {

@@ -191,9 +191,7 @@ final class ReleasedDataIT {
         List<String> nextDay =
                 ValidatorCluster.clockAhead(Duration.between(Instant.now(), Instant.parse("2026-12-30T00:00:00Z")));
 
-        Kindling.Said forked = Kindling.start(
-                        nextDay, directory, "network", "fork", "next", "--out", "next", "--data", "me")
-                .end();
+        Kindling.Said forked = run(nextDay, "network fork next --out next --data me");
 
         assertThat(forked.err()).contains("ends in the future");
         assertThat(forked.out())
@@ -204,27 +202,24 @@ final class ReleasedDataIT {
         try (Kindling peer = Kindling.start(nextDay, directory, start.split(" ", -1))) {
             peer.ready();
             // The mark of a new key is void under a shifted clock, and a slow start is too late to do without it.
-            assertThat(CommandOutput.by("confirm", "first-start", "--data", file("fork"))
-                            .exitCode())
+            assertThat(run(nextDay, "confirm first-start --data fork").exitCode())
                     .isZero();
             Patience.until(
                     "Anna has her name and balance",
-                    () -> CommandOutput.by("wallet", "balance", "Anna", "--data", file("fork"))
-                            .out()
-                            .contains("5.00"));
-            String refusal = CommandOutput.by(
-                            "wallet", "send", file("anna.wallet"), "--to", "founder=5", "--data", file("fork"))
+                    () -> run(nextDay, "wallet balance Anna --data fork").out().contains("5.00"));
+            String refusal = run(nextDay, "wallet send anna.wallet --to founder=5 --data fork")
                     .err()
                     .strip();
             assertThat(refusal).contains("a computer of the network before the fork");
             String address = refusal.substring(refusal.lastIndexOf(' ') + 1);
-            Kindling.Said paid = Kindling.start(
-                            nextDay,
-                            directory,
-                            ("wallet send anna.wallet --to " + address + "=5 --data fork --wait final").split(" ", -1))
-                    .end();
+            Kindling.Said paid =
+                    run(nextDay, "wallet send anna.wallet --to " + address + "=5 --data fork --wait final");
             assertThat(paid.exitCode()).as(paid.err()).isZero();
         }
+    }
+
+    private Kindling.Said run(List<String> clock, String line) throws Exception {
+        return Kindling.start(clock, directory, line.split(" ", -1)).end();
     }
 
     @Test

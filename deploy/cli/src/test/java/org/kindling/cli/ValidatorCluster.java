@@ -212,7 +212,8 @@ final class ValidatorCluster implements AutoCloseable {
      *
      * <p>Rationale for the last variable: without it every timed wait of the JVM ends at once, which keeps a core busy.
      */
-    static List<String> clockAhead(Duration ahead) throws Exception {
+    static List<String> clockAhead(Duration shift) throws Exception {
+        Duration ahead = Duration.ofMillis(shift.toMillis());
         assertThat(FAKETIME).as("apt-get install faketime").exists();
         List<String> clock = List.of(
                 "env",

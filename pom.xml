@@ -39,11 +39,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- -Dquick uses another build directory, so that unchecked class files are never taken for checked ones. -->
+    <!-- -Dquick and -Pchecks have their own class files, so that unchecked ones are never taken for checked ones. -->
     <kindling.target>target</kindling.target>
-    <!-- The profile test-checks replaces both. -->
-    <kindling.test.classes>test-classes</kindling.test.classes>
-    <kindling.test.checks>-proc:none</kindling.test.checks>
+    <kindling.classes>${project.build.directory}</kindling.classes>
 
     <!-- Versions of run-time libraries. -->
     <accp.version>2.5.0</accp.version>
@@ -395,7 +393,8 @@
 
   <build>
     <directory>${project.basedir}/${kindling.target}</directory>
-    <testOutputDirectory>${project.build.directory}/${kindling.test.classes}</testOutputDirectory>
+    <outputDirectory>${kindling.classes}/classes</outputDirectory>
+    <testOutputDirectory>${kindling.classes}/test-classes</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -582,7 +581,7 @@
         <kindling.target>target/quick</kindling.target>
       </properties>
     </profile>
-    <!-- The default build: the static checks. -->
+    <!-- The default build: the compiler's warnings, and the APIs that must not be used. -->
     <profile>
       <id>gates</id>
       <activation>
@@ -595,29 +594,12 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Error Prone uses internals of javac, which .mvn/jvm.config exports. -->
               <showWarnings>true</showWarnings>
-              <!-- Lets Error Prone compare arguments with the parameter names of compiled classes too. -->
-              <parameters>true</parameters>
               <compilerArgs combine.children="append">
                 <arg>-Werror</arg>
                 <arg>-Xmaxwarns</arg>
                 <arg>1000</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
             <executions>
               <execution>
@@ -625,7 +607,6 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>-Xlint:all,-processing</arg>
-                    <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=${kindling.filled.by.picocli}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -634,22 +615,8 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>-Xlint:all,-processing,-try</arg>
-                    <arg>${kindling.test.checks}</arg>
                   </compilerArgs>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>
@@ -714,13 +681,72 @@
         </plugins>
       </build>
     </profile>
-    <!-- Error Prone also checks the tests, which takes over a minute. Tests pass null on purpose, so NullAway does not. -->
+    <!-- mvn -Pchecks: also Error Prone, NullAway and the format, which take minutes. Tests pass null on purpose, so
+         NullAway leaves them out. -->
     <profile>
-      <id>test-checks</id>
+      <id>checks</id>
       <properties>
-        <kindling.test.classes>checked/test-classes</kindling.test.classes>
-        <kindling.test.checks>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF</kindling.test.checks>
+        <kindling.classes>${project.build.directory}/checked</kindling.classes>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Lets Error Prone compare arguments with the parameter names of compiled classes too. -->
+              <parameters>true</parameters>
+              <!-- Error Prone uses internals of javac, which .mvn/jvm.config exports. -->
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=${kindling.filled.by.picocli}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- mvn verify -Pcoverage: target/site/jacoco of each module shows the coverage; a tenth slower. -->
     <profile>

@@ -43,5 +43,12 @@
         <kindling.test.jit/>
       </properties>
     </profile>
+    <!-- .ci/run has the stories in a build of their own. -->
+    <profile>
+      <id>without-stories</id>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
   </profiles>
 </project>

@@ -119,11 +119,6 @@ public final class ShutdownSignal {
         }
     }
 
-    /** Whether the process was asked to end. */
-    public static boolean isRequested() {
-        return REQUESTED.getCount() == 0;
-    }
-
     /** Waits this long or until the process is asked to end; returns whether it was. */
     public static boolean isRequestedWithin(long millis) {
         try {

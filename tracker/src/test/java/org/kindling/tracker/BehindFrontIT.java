@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ final class BehindFrontIT {
     }
 
     @Test
+    @Tag("processes")
     void sixtyPeersBehindOneAddressAreWelcome() throws Exception {
         for (int number = 0; number < 60; number++) {
             AnnounceReply reply = reply(

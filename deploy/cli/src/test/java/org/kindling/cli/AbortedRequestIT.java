@@ -8,10 +8,12 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** API clients that close the connection in the middle of a request. */
+@Tag("processes")
 final class AbortedRequestIT {
     @TempDir
     private Path directory;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ final class AdviceIT {
     }
 
     @Test
+    @Tag("processes")
     void anAppointedValidatorNeedsNoKeyFileAndHearsNothingOfStakes() throws Exception {
         try (ClubFixture club = new ClubFixture(directory, "private")) {
             club.startValidator();

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.identity.Endpoint;
 
 /** The only validator of a network made blocks while its clock was an hour ahead. */
+@Tag("processes")
 final class ClockAheadIT {
     @TempDir
     private Path directory;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.chain.FinalityAnswer;
@@ -54,6 +55,7 @@ final class DoctorIT {
     }
 
     @Test
+    @Tag("processes")
     void everyPeerOfACapsuleFileIsTested(@TempDir Path directory) throws Exception {
         NetworkSpec spec =
                 MinedNetwork.spec(new MinedNetwork.Plan("village", "kd", 0, 1_000, 20_000, 1_000, 50, List.of()));

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.network.RecoveryStatement;
@@ -70,6 +71,7 @@ final class LargestTextsIT {
     }
 
     @Test
+    @Tag("processes")
     void transactionsOfAllSignersGoThroughMailsAndIntoProofs() throws Exception {
         String payments = repeated(
                         Payload.Transfer.PAYMENTS_MAX,

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
@@ -94,6 +95,7 @@ final class LongBreakIT {
     }
 
     @Test
+    @Tag("processes")
     void ofTwoHistoriesOfOneValidatorOnlyTheLaterCanGoOn() throws Exception {
         runInThePast("earlier", founded);
         runInThePast("me", founded.plusSeconds(3_600));

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.tracker.Patience;
 
 /** The only validator of a network starts on an empty data directory. */
+@Tag("processes")
 final class LostDiskIT {
     @TempDir
     private Path directory;

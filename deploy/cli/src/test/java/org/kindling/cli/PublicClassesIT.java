@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code Program.java} in the test resources is only ever extended: a line that has to change there breaks programs
  * of users.
  */
+@Tag("processes")
 final class PublicClassesIT {
     private static final long SECONDS_MAX = 240;
 

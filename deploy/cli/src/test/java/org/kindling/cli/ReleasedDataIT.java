@@ -91,6 +91,7 @@ final class ReleasedDataIT {
     }
 
     @Test
+    @Tag("processes")
     void bothValidatorsContinueTheirChain() throws Exception {
         unpack("e0c625c");
         try (Kindling tracker =

@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loading classes is most of the time of a short command; unlike the time, they can be compared on any machine. */
+@Tag("processes")
 final class ShortCommandClassesIT {
     private static final List<String> UNNEEDED = List.of(
             "io.vertx.",

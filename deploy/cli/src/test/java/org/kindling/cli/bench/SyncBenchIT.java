@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.json.Json;
 import org.kindling.bench.ledger.SyncBench;
 
 /** The sync benchmark with a short chain. */
+@Tag("processes")
 class SyncBenchIT {
     @TempDir
     private Path directory;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ final class RulesIT {
     }
 
     @Test
+    @Tag("processes")
     void anAdministratorExcludesALostValidatorOfARestingClubAndAppointsItAgain() throws IOException {
         try (Club club = new Club(directory, "--idle", "1h")) {
             club.join("Anna");

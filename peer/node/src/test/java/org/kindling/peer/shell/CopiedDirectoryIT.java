@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.Instruction;
@@ -54,6 +55,7 @@ final class CopiedDirectoryIT {
     }
 
     @Test
+    @Tag("processes")
     void bothNoticeItWhenTheyKnowOnlyATracker() throws Exception {
         Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
         PeerNode first = network.start(original().asking(List.of(tracker.url())));

@@ -7,12 +7,14 @@ import static org.kindling.peer.shell.PeerNetworkFixture.until;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.ledger.Amount;
 
+@Tag("processes")
 final class CrowdIT {
     private static final int PEERS = 50;
 

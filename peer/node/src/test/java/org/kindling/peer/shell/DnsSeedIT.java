@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.PeerView;
@@ -134,6 +135,7 @@ final class DnsSeedIT {
     }
 
     @Test
+    @Tag("processes")
     void truncatedAnswersAreRequestedAgainOverTcp() throws Exception {
         PeerNode first = first();
         List<String> texts = new ArrayList<>(absent(LISTED - 1));

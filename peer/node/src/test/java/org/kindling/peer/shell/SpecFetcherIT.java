@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ final class SpecFetcherIT {
     }
 
     @Test
+    @Tag("processes")
     void silentPeersDoNotBlockTheOthers() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
@@ -107,6 +109,7 @@ final class SpecFetcherIT {
     }
 
     @Test
+    @Tag("processes")
     void aPeerThatDoesNotAnswerAtFirstIsAskedAgain() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode host = network.start(network.options(directory.resolve("host")));
@@ -160,6 +163,7 @@ final class SpecFetcherIT {
     }
 
     @Test
+    @Tag("processes")
     void failedAttemptsAreListed() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             Endpoint unreachable = new Endpoint("127.0.0.1", 1);

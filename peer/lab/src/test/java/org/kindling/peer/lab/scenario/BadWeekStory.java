@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.general.BadWeek;
 
+@Tag("processes")
 final class BadWeekStory {
     @Seeds(5)
     void noAcknowledgedPaymentIsLost(long seed) {

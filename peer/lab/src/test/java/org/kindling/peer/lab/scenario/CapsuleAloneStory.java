@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.CapsuleAlone;
 
+@Tag("processes")
 final class CapsuleAloneStory {
     @Seeds(5)
     void peersJoinWithACapsuleAlone(long seed) {

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.ColdStartWithTracker;
 
+@Tag("processes")
 final class ColdStartWithTrackerStory {
     @Seeds(5)
     void allPeersGetEightLinksWithinSecondsFromATrackerAlone(long seed) {

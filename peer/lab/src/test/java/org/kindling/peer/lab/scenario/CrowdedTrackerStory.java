@@ -2,9 +2,11 @@ package org.kindling.peer.lab.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.CrowdedTracker;
 
+@Tag("processes")
 final class CrowdedTrackerStory {
     @Seeds(5)
     void waitingPeersGetTheirLinksAsSoonAsListedOnes(long seed) {

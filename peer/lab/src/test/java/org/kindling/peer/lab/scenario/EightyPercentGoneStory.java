@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.EightyPercentGone;
 
+@Tag("processes")
 final class EightyPercentGoneStory {
     @Seeds(5)
     void theRemainingFifthReconnectsAndRegainsTheBlockRate(long seed) {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.HonestTracker;
 
+@Tag("processes")
 final class HonestTrackerStory {
     @Seeds(5)
     void noPeerSuspectsAnHonestTracker(long seed) {

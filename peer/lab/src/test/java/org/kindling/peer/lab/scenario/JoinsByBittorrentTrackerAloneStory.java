@@ -2,9 +2,11 @@ package org.kindling.peer.lab.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.JoinsByBittorrentTrackerAlone;
 
+@Tag("processes")
 final class JoinsByBittorrentTrackerAloneStory {
     @Seeds(5)
     void bareAddressesMakeOneNetworkThatContinuesWithoutTheTracker(long seed) {

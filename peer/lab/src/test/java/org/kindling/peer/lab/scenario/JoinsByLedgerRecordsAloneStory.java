@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.JoinsByLedgerRecordsAlone;
 
+@Tag("processes")
 final class JoinsByLedgerRecordsAloneStory {
     @Seeds(5)
     void recordsInTheLedgerLeadBackToTheNetwork(long seed) {

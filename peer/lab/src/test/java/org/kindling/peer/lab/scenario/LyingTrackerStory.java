@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.LyingTracker;
 
+@Tag("processes")
 final class LyingTrackerStory {
     @Seeds(5)
     void mostPeersSuspectATrackerThatHidesPeers(long seed) {
@@ -23,25 +24,21 @@ final class LyingTrackerStory {
     }
 
     @Seeds(3)
-    @Tag("processes")
     void mostPeersSuspectATrackerThatOmitsPeers(long seed) {
         expectSuspicionByMost(LyingTracker.omitting(), seed);
     }
 
     @Seeds(3)
-    @Tag("processes")
     void mostPeersSuspectATrackerThatReportsVaryingStartTimes(long seed) {
         expectSuspicionByMost(LyingTracker.hidingWithVaryingStart(), seed);
     }
 
     @Seeds(3)
-    @Tag("processes")
     void mostPeersSuspectATrackerThatInventsOldAnnounces(long seed) {
         expectSuspicionByMost(LyingTracker.inventingAsOld(), seed);
     }
 
     @Seeds(3)
-    @Tag("processes")
     void mostPeersSuspectATrackerThatReportsPrivateAddresses(long seed) {
         expectSuspicionByMost(LyingTracker.inventingWithPrivateAddress(), seed);
     }

@@ -9,6 +9,7 @@ import org.kindling.peer.lab.scenario.finality.WorkWithFinality;
 import org.kindling.peer.lab.scenario.finality.WorkWithoutVotes;
 
 /** Proof-of-work networks whose validators vote. */
+@Tag("processes")
 final class MajorityAttackStory {
     @Seeds(5)
     void minedBlocksComeAtTheNominalRateAndBecomeFinal(long seed) {

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.PoisonedTracker;
 
+@Tag("processes")
 final class PoisonedTrackerStory {
     @Seeds(5)
     void inventedPeersDoNotHarmPeersThatKnowARealOne(long seed) {

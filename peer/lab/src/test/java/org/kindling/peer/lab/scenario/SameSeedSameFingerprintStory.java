@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.runner.ScenarioRunner;
@@ -26,6 +27,7 @@ final class SameSeedSameFingerprintStory {
     }
 
     @Test
+    @Tag("processes")
     void anotherSeedGivesAnotherFingerprint() {
         RunReport one = ScenarioRunner.runOnce(new ColdRestartWithoutTracker(), 1, PEERS);
         RunReport other = ScenarioRunner.runOnce(new ColdRestartWithoutTracker(), 2, PEERS);

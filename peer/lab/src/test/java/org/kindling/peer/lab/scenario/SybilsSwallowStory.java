@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.general.SybilsSwallow;
 
+@Tag("processes")
 final class SybilsSwallowStory {
     @Seeds(5)
     void transactionsArriveDespiteSybilsThatDropThem(long seed) {
@@ -16,7 +17,6 @@ final class SybilsSwallowStory {
     }
 
     @Seeds(2)
-    @Tag("processes")
     void transactionsArriveAtPeersThatRestartAmongSybils(long seed) {
         RunReport report = ScenarioAssert.passes(SybilsSwallow.connectedFirst(), seed, 12);
 

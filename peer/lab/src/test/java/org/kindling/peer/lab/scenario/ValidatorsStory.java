@@ -32,6 +32,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(1)
+    @Tag("processes")
     void underOverloadBlocksKeepTheirPaceAndAcceptedTransactionsBecomeFinalSoon(long seed) {
         ScenarioAssert.passes(ValidatorsOverloaded.onOrdinaryLinks(), seed, 4);
     }
@@ -43,6 +44,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(5)
+    @Tag("processes")
     void aFifthOfTheValidatorsExtendsTheChainWithoutFinality(long seed) {
         RunReport report = ScenarioAssert.passes(ValidatorsGone.forAMinute(), seed, 10);
 
@@ -62,6 +64,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(3)
+    @Tag("processes")
     void aValidatorWhoseClockWasAheadSaysHowLongTheChainPauses(long seed) {
         ScenarioAssert.passes(new ClockAhead(), seed, 3);
     }
@@ -141,12 +144,14 @@ final class ValidatorsStory {
      * than the mempool accepts.
      */
     @Seeds(1)
+    @Tag("processes")
     void fourPartitionedValidatorsLoseNoPayment(long seed) {
         ScenarioAssert.passes(new ValidatorsSplit(), seed, 4);
     }
 
     /** Headers cost validators only a signature. */
     @Seeds(3)
+    @Tag("processes")
     void aNewcomerGetsTheTrueChainDespiteHeavierHeadersWithoutBlocks(long seed) {
         ScenarioAssert.passes(new HollowHeaders(), seed, 7);
     }
@@ -157,6 +162,7 @@ final class ValidatorsStory {
     }
 
     @Seeds(5)
+    @Tag("processes")
     void twoFalseValidatorsOfSevenCauseNoConflict(long seed) {
         ScenarioAssert.passes(new FalseValidators(), seed, 7);
     }
@@ -174,16 +180,19 @@ final class ValidatorsStory {
     }
 
     @Seeds(5)
+    @Tag("processes")
     void aBackdatedBranchReplacesNoFinalBlock(long seed) {
         ScenarioAssert.passes(new BackdatedBranch(), seed, 7);
     }
 
     @Seeds(5)
+    @Tag("processes")
     void validatorsThatVoteOnBothSidesOfAPartitionAreReported(long seed) {
         ScenarioAssert.passes(TwoFinalities.byFalseValidators(), seed, 7);
     }
 
     @Seeds(5)
+    @Tag("processes")
     void conflictingFinalityAfterALeakIsReported(long seed) {
         ScenarioAssert.passes(TwoFinalities.byLeak(), seed, 6);
     }

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.discovery.WarmStart;
 
+@Tag("processes")
 final class WarmStartStory {
     @Seeds(5)
     void restartedPeersReconnectWithoutATracker(long seed) {

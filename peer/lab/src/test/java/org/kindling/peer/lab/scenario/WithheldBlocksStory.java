@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.general.WithheldBlocks;
 
+@Tag("processes")
 final class WithheldBlocksStory {
     @Seeds(5)
     void aPeerFindsTheTipAlthoughItsNeighboursWithholdBlocks(long seed) {

@@ -63,6 +63,7 @@ final class SmallClubsStory {
             nor on equally heavy branches of two lengths | 4 | WAIT | rename sleep pay | genuine-proof
             links work when the founder is alone again    | 1 | WAIT      | appoint pay demote   | genuine-proof
             """)
+    @Tag("processes")
     void aFixedSequenceKeepsAllProperties(
             String promise, int validators, Voting.Stall stall, String events, String occurred) {
         ClubHistory history = history(validators, stall, 1, events);
@@ -80,6 +81,7 @@ final class SmallClubsStory {
      */
     @ParameterizedTest
     @ValueSource(longs = {43, 238, 241, 467, 758, 806, 878, 1062})
+    @Tag("processes")
     void seedsThatFoundAFault(long seed) {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed)));
     }

@@ -13,12 +13,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.identity.Capsule;
 
 /** The personal key in the URL of a private BitTorrent tracker stays with the operator. */
+@Tag("processes")
 final class TrackerKeyIT {
     private static final String KEY = "5ecre7c0ffee5ecre7c0ffee";
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.api.ApiFixture;
@@ -60,6 +61,7 @@ final class TransactionLookupIT {
     }
 
     @Test
+    @Tag("processes")
     void eachTransactionOfALongArrayIsKnownWhenItIsSubmittedAgain() throws Exception {
         try (ApiFixture peer = ApiFixture.mining(directory)) {
             List<String> payments = new ArrayList<>();

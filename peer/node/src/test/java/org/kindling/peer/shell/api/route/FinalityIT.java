@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.api.ApiDescription;
@@ -101,6 +102,7 @@ final class FinalityIT {
     }
 
     @Test
+    @Tag("processes")
     void aPeerThatHasFollowedAFewBlocksReportsItsLoad() throws Exception {
         try (ApiFixture peer = ApiFixture.validating(directory)) {
             peer.until(view -> view.punctuality().blocks() >= 8);

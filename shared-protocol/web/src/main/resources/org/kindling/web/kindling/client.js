@@ -19,7 +19,7 @@ import {pause, unlessAborted, within} from './waiting.js';
  * @typedef {object} Options
  * @property {import('./keys.js').Key} [key] signs transactions, and signs in to a private network
  * @property {Uint8Array} [account] the first key of the account for which it signs, if that is not its own
- * @property {Fields<'Credential'>} [credential] its use of an invitation; {@link Client.connect} takes it from the link
+ * @property {Fields<'Credential'>} [credential] its use of an invitation; {@link Client.connect} reads the wallet link
  * @property {number} [timeoutMillis] how long a call tries the peers; 30 seconds by default
  * @property {number} [patienceMillis] its earlier name
  */
@@ -69,7 +69,7 @@ export class Client {
   }
 
   /**
-   * @param {string} text a link of `kindling wallet link` or `kindling invite create --phone`
+   * @param {string} text a wallet link, from `kindling wallet link` or `kindling invite create --phone`
    * @param {Options} [options]
    */
   static async connect(text, options = {}) {
@@ -243,7 +243,7 @@ export class Client {
     return this.submit(transaction);
   }
 
-  /** Makes the key a member by the invitation in the link. */
+  /** Makes the key a member by the invitation in the wallet link. */
   join() {
     check(this.#options.credential, 'no-invitation', 'Connect with a key and a wallet link that has an invitation.');
     return this.send({join: this.#options.credential});
@@ -320,6 +320,6 @@ function checkPeriod(charter, slot) {
   check(
     !charter.rules.voting || Date.now() - slotMillis(charter, slot) <= TRUSTING_PERIOD_MILLIS,
     'expired',
-    'What this wallet knows of the network is more than 400 days old. Ask a member for a new link, and open it.'
+    'What this wallet knows of the network is more than 400 days old. Ask a member for a new wallet link, and open it.'
   );
 }

@@ -1,4 +1,4 @@
-// What is signed, and the texts in which links and half-signed messages travel between people.
+// What is signed, and the texts in which wallet links and half-signed messages travel between people.
 import {base64Url, concat, equal, fromBase64, hex, tagged} from './bytes.js';
 import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
@@ -67,7 +67,7 @@ function unlessUnreadable(read) {
 const withChecksum = content => concat([content, tagged('wallet-link', content).slice(0, 4)]);
 
 /**
- * @param {string} text with a link of `kindling wallet link` or `kindling invite create --phone`
+ * @param {string} text with a wallet link, from `kindling wallet link` or `kindling invite create --phone`
  * @returns {Fields<'WalletLink'>} a WalletLink
  */
 export function parseLink(text) {
@@ -85,7 +85,7 @@ export const linkText = (link, page = `${link.peers[0]}/`) =>
   `${page}#join=${base64Url(withChecksum(encode('WalletLink', link)))}`;
 
 /**
- * How a key uses the invitation in a link. The result is always the same, which Safari's WebCrypto would not give.
+ * How a key uses the invitation in a wallet link. The result is always the same, unlike with Safari's WebCrypto.
  * @type {(link: Fields<'WalletLink'>, member: Uint8Array) => Fields<'Credential'>}
  */
 export function credentialOf({network, invitation}, member) {

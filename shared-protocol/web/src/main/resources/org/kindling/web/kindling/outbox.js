@@ -61,7 +61,7 @@ export const transactionOf = entry => decode('Transaction', fromBase64(entry.tra
 export const isOpen = entry => entry.state === 'waiting' || entry.state === 'pending';
 
 /** @param {Entry} entry */
-const isSettled = entry => entry.state === 'expired' || Boolean(entry.isVoid);
+const hasFailedForGood = entry => entry.state === 'expired' || Boolean(entry.isVoid);
 
 /** @type {(entry: Entry) => number} */
 const nonceOf = entry => transactionOf(entry).body.nonce;
@@ -127,7 +127,11 @@ export class Outbox {
     const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket}), seenNonce};
     /** @param {Entry} entry */
     const isRepeated = entry =>
-      entry.id && !isOpen(entry) && !isSettled(entry) && entry.sender === added.sender && hasPayloadOf(entry, payload);
+      entry.id &&
+      !isOpen(entry) &&
+      !hasFailedForGood(entry) &&
+      entry.sender === added.sender &&
+      hasPayloadOf(entry, payload);
     return this.#change(entries => {
       if (entries.some(entry => entry.ticket === added.ticket)) return entries;
       const earlier = this.#client.charter.rules.voting && entries.find(isRepeated);
@@ -174,7 +178,7 @@ export class Outbox {
     for (const {ticket} of this.#store.read()) {
       try {
         const entry = this.#find(ticket);
-        if (entry?.id && !isSettled(entry)) await this.#follow(entry, onFinal);
+        if (entry?.id && !hasFailedForGood(entry)) await this.#follow(entry, onFinal);
         const next = this.#find(ticket);
         if (next && !next.id && isOpen(next)) await this.#sign(next);
       } catch (error) {
@@ -336,7 +340,7 @@ export class Outbox {
   }
 
   /**
-   * Changes or removes an entry, unless another outbox has signed, settled or removed it since it was read.
+   * Changes or removes an entry, unless another outbox has signed, voided or removed it since it was read.
    * @param {Entry} entry
    * @param {(now: Entry, entries: Entry[]) => Entry | undefined} change
    * @param {ProvenTransaction} [final] accounts for the entry if that changes, and so for no other
@@ -344,7 +348,7 @@ export class Outbox {
    */
   #replace({ticket, id}, change, final) {
     return this.#change(entries => {
-      const now = entries.find(each => each.ticket === ticket && each.id === id && !isSettled(each));
+      const now = entries.find(each => each.ticket === ticket && each.id === id && !hasFailedForGood(each));
       const next = now && change(now, entries);
       if (next === now) return entries;
       return entries.flatMap(each => {

@@ -3,7 +3,7 @@ import {bigEndian, equal, hex, sha256, tagged} from './bytes.js';
 import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {transactionId} from './messages.js';
-import {afterCertificate, afterRecovery, blockId, checkTrue, checkTrusted, trustInFounders} from './validators.js';
+import {afterCertificate, afterExclusion, blockId, checkTrue, checkTrusted, trustInFounders} from './validators.js';
 
 /** @import {Fields} from './schema.js' */
 /** @typedef {import('./validators.js').Trust} Trust */
@@ -90,7 +90,7 @@ function transactionBelow(charter, last, {body, index, siblings, header, history
 }
 
 /**
- * Checks the evidence of a recovery against the latest certificate that trusted validators have signed.
+ * Checks the evidence of an exclusion against the latest certificate that trusted validators have signed.
  * @type {(charter: Fields<'Charter'>, anchor: Fields<'Certified'> | undefined, step: Fields<'Recovered'>) => void}
  */
 function checkEvidence(charter, anchor, {recovery, joins, finality}) {
@@ -121,8 +121,8 @@ async function followed(charter, trust, {steps, finality, header}) {
     } else {
       const step = present(recovered);
       if (step.recovery.content.lastFinal.slot >= trust.slot) checkEvidence(charter, anchor, step);
-      // An unproven recovery has no effect; the later certificates may not need it.
-      const next = await afterRecovery(charter, trust, step);
+      // An unproven exclusion has no effect; the later certificates may not need it.
+      const next = await afterExclusion(charter, trust, step);
       lacksJoin ||= !next;
       trust = next ?? trust;
     }

@@ -8,7 +8,7 @@ import {changeDigest, grantDigest, useDigest} from './messages.js';
 /** @import {Fields} from './schema.js' */
 /**
  * @typedef {object} Trust the validators that a client trusts; plain JSON
- * @property {string} electorate the root of their electorate; zeros after a recovery
+ * @property {string} electorate the root of their electorate; zeros after an exclusion
  * @property {Record<string, number>} [weights] by key; absent while only the root is known
  * @property {number} slot a final slot in which they were validators
  */
@@ -93,7 +93,8 @@ export async function afterCertificate(charter, trust, {target, certificate}, la
       isTrusted || !lacksJoin,
       'unproven-administrator',
       'The proof does not show that the administrators who excluded a validator had joined the network, so it cannot' +
-        ' be told from a forgery. Ask a member to update Kindling and its peer, and to make a new proof or link.'
+        ' be told from a forgery. Ask a member to update Kindling and its peer, and to make a new proof or' +
+        ' wallet link.'
     );
     checkTrusted(isTrusted);
   }
@@ -104,7 +105,7 @@ export async function afterCertificate(charter, trust, {target, certificate}, la
 const appoints = (charter, {content}) => equal(content.network, charter.network) && content.role >= ADMIN;
 
 /**
- * Whether operators have signed a recovery, or administrators: founders, keys with a join, and those of these
+ * Whether arbiters have signed an exclusion, or administrators: founders, keys with a join, and those of these
  * appointments.
  * @type {(charter: Fields<'Charter'>, step: Fields<'Recovered'>, appointments: Fields<'Appointment'>[]) => boolean}
  */
@@ -151,7 +152,7 @@ function pendingStakes(image, slot) {
  * Gives nothing if the step lacks the join of an administrator. The caller checks that its evidence is of the ledger.
  * @type {(charter: Fields<'Charter'>, trust: Trust, step: Fields<'Recovered'>) => Promise<Trust | undefined>}
  */
-export async function afterRecovery(charter, trust, step) {
+export async function afterExclusion(charter, trust, step) {
   const {content, approvals} = step.recovery;
   const {slot} = content.lastFinal;
   checkNetwork(charter, content);

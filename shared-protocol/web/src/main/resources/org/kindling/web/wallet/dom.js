@@ -9,7 +9,7 @@ import {sentence} from './refusals.js';
  * @property {string} title
  * @property {Child[]} content
  * @property {() => void} [onChange]
- * @property {string} [link] a link that is not used yet; its fragment stays in the address while the screen is open
+ * @property {string} [link] an unused wallet link or request; it stays in the address while the screen is open
  */
 
 /** Two taps within this distance and time are one tap, repeated. */

@@ -57,7 +57,7 @@ function progress({failure, validators, client, stored}, entry) {
 }
 
 /** @type {(wallet: Wallet, entry: Entry) => HTMLElement} */
-function unsettled(wallet, entry) {
+function outboxLine(wallet, entry) {
   // Another device may send a copied one.
   const canCancel = !entry.id && !entry.isCopied && Boolean(wallet.failure);
   return line(
@@ -101,7 +101,7 @@ export function homeScreen(wallet, onSwitch) {
   const lines = h('ul', {class: 'list'});
   const empty = p(t('nothingYet'), 'quiet');
   const older = button(t('showOlder'), () => wallet.loadOlder());
-  const settled = wallet.client.charter.rules.voting ? t('final') : t('recorded');
+  const finalText = wallet.client.charter.rules.voting ? t('final') : t('recorded');
   let shown = '';
   const onChange = () => {
     const {proven, outbox, members} = wallet.stored;
@@ -129,11 +129,11 @@ export function homeScreen(wallet, onSwitch) {
       ...outbox
         .filter(entry => !entry.isHidden && !history.some(each => each.id === entry.id))
         .reverse()
-        .map(entry => unsettled(wallet, entry)),
+        .map(entry => outboxLine(wallet, entry)),
       ...history.map(each => {
         const body = decode('Body', fromBase64(each.body));
         const receipt = button(
-          `${settled} · ${when(each.timeMillis)} ›`,
+          `${finalText} · ${when(each.timeMillis)} ›`,
           () => open(receiptScreen(wallet, {...each, body})),
           'plain'
         );

@@ -1,4 +1,4 @@
-// Starts the wallet, and follows the link with which it was opened.
+// Starts the wallet, and follows the wallet link or request with which it was opened.
 import {hex, linkText, parseLink} from '../kindling/index.js';
 import {signIn, signsForAccount, takeOver} from './creation.js';
 import {changed, h, open, restart} from './dom.js';
@@ -60,7 +60,7 @@ function useAccount(/** @type {string} */ fingerprint) {
   if (wallet && !wallet.stored.account) open(accountScreen(wallet, start));
 }
 
-/** @param {string} text a link to join or to pay */
+/** @param {string} text a wallet link, or a request for a payment */
 async function follow(text) {
   if (text.includes('#pay=')) {
     const network = new URLSearchParams(text.slice(text.indexOf('#') + 1)).get('network') ?? '-';

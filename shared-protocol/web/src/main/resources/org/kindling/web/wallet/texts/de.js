@@ -60,8 +60,8 @@ export default {
     'Gib sie nur ein, wenn {host} zu deinem Verein gehört. Diese Seite kann sie lesen und sagt der Wallet, ' +
     'welches Netzwerk deines ist.',
   restoreNeedsLink:
-    'Unter {host} antwortet kein Computer eines Vereins. Versuche es später, oder bitte ein Mitglied um den Link ' +
-    'unter „Mehr“, „Dieses Netzwerk“, und öffne ihn.',
+    'Unter {host} antwortet kein Computer eines Vereins. Versuche es später, oder bitte ein Mitglied um den ' +
+    'Wallet-Link unter „Mehr“, „Dieses Netzwerk“, und öffne ihn.',
   restoreElsewhere: 'Die Wallet des Vereins hat eine andere Adresse. Öffne {url} und gib deine Wörter dort ein.',
   restoreStranger:
     'Diese Wörter gehören zu keinem Mitglied dieses Vereins. Vergleiche sie mit deinem Zettel, oder frage den ' +
@@ -75,7 +75,7 @@ export default {
   checkPaper: 'Prüfe deinen Zettel',
   word: 'Wort {position}',
   wrongWord: 'Wort {position} ist ein anderes. Gehe zurück und vergleiche deinen Zettel.',
-  trustLink: 'Diesem Link vertrauen? Stimme nur zu, wenn er von einem Mitglied kommt, das du kennst.',
+  trustLink: 'Diesem Wallet-Link vertrauen? Stimme nur zu, wenn er von einem Mitglied kommt, das du kennst.',
 
   // Balance and history
   yourBalance: 'Dein Guthaben',
@@ -84,7 +84,7 @@ export default {
   unverified: 'Nach Auskunft eines Computers: In diesem Netzwerk ist keine Zahlung endgültig.',
   paymentsWait: 'Zahlungen warten hier und werden später gesendet, wenn die Wallet offen ist.',
   balanceOf: 'Das ist das Guthaben vom {time}.',
-  needsLink: 'Bitte ein Mitglied um einen neuen Link und öffne ihn.',
+  needsLink: 'Bitte ein Mitglied um einen neuen Wallet-Link und öffne ihn.',
   history: 'Verlauf',
   nothingYet: 'Noch nichts.',
   showOlder: 'Ältere zeigen',
@@ -220,7 +220,7 @@ export default {
     'Stimmen da sind.',
   pageKept: 'Diese Seite kommt von {host} und vertraut ihm. Sie öffnet auch, wenn dieser Computer aus ist.',
   pageNotKept: 'Diese Seite kommt von {host} und vertraut ihm. Sie öffnet nur, wenn dieser Computer läuft.',
-  networkLink: 'Link zu diesem Netzwerk, ohne Einladung',
+  networkLink: 'Wallet-Link dieses Netzwerks, ohne Einladung',
   move: 'Wallet umziehen',
   moveHow:
     'Öffne die Wallet auf dem anderen Gerät oder unter der neuen Adresse des Vereins, und scanne den Code oder ' +
@@ -324,7 +324,8 @@ export default {
   catchingUp: 'Der Computer des Vereins holt noch auf. Versuche es später noch einmal.',
   outOfOrder: 'Der Computer des Vereins hat ein Problem. Sag es dem Kassenwart, wenn es anhält.',
   misdirected:
-    'Der Computer des Vereins hat jetzt eine andere Adresse. Bitte ein Mitglied um einen neuen Link und öffne ihn.',
+    'Der Computer des Vereins hat jetzt eine andere Adresse. Bitte ein Mitglied um einen neuen Wallet-Link ' +
+    'und öffne ihn.',
   forged: 'Der Nachweis ist beschädigt oder gefälscht.',
   untrusted: 'Der Nachweis ist von Computern bestätigt, die nicht als die des Vereins bekannt sind.',
   oldProof:
@@ -332,7 +333,7 @@ export default {
   trustExpired: 'Was diese Wallet vom Verein weiß, ist älter als 400 Tage.',
   otherNetwork: 'Das gehört zu einem anderen Netzwerk.',
   unreadable: 'Das ist nicht lesbar: Es ist unvollständig, verändert oder aus einer neueren Version.',
-  badLink: 'Das ist kein vollständiger Link für ein Handy. Bitte um einen neuen.',
+  badLink: 'Das ist kein vollständiger Wallet-Link. Bitte um einen neuen.',
   badRequest: 'Das ist kein vollständiger Text zum Signieren. Füge ihn ganz ein, oder bitte um eine neue Kopie.',
   badWords: 'Ein Wort ist falsch, oder zwei sind vertauscht.',
   wordCount: 'Eine Wallet hat 24 Wörter, und das sind {count}.',

@@ -56,8 +56,8 @@ export default {
     'Type them only if {host} belongs to your club. This page can read them, and tells the wallet which network ' +
     'is yours.',
   restoreNeedsLink:
-    'No computer of a club answers at {host}. Try again later, or ask a member for the link under “More”, “This ' +
-    'network”, and open it.',
+    'No computer of a club answers at {host}. Try again later, or ask a member for the wallet link under “More”, ' +
+    '“This network”, and open it.',
   restoreElsewhere: 'The club’s wallet has another address. Open {url}, and enter your words there.',
   restoreStranger: 'These words belong to no member of this club. Compare them with your paper, or ask the treasurer.',
   otherWallet: 'This browser has another wallet of this club. Remove that one first, under “More”.',
@@ -69,7 +69,7 @@ export default {
   checkPaper: 'Check your paper',
   word: 'Word {position}',
   wrongWord: 'Word {position} is another one. Go back, and compare your paper.',
-  trustLink: 'Trust this link? Agree only if you got it from a member that you know.',
+  trustLink: 'Trust this wallet link? Agree only if you got it from a member that you know.',
 
   // Balance and history
   yourBalance: 'Your balance',
@@ -78,7 +78,7 @@ export default {
   unverified: 'As one computer reports it: in this network, no payment is final.',
   paymentsWait: 'Payments wait here, and are sent later while this wallet is open.',
   balanceOf: 'This is the balance of {time}.',
-  needsLink: 'Ask a member for a new link, and open it.',
+  needsLink: 'Ask a member for a new wallet link, and open it.',
   history: 'History',
   nothingYet: 'Nothing yet.',
   showOlder: 'Show older',
@@ -209,7 +209,7 @@ export default {
     '{count} computers of the club confirm payments. These wait unless more than two thirds of the votes are on.',
   pageKept: 'This page comes from {host}, and trusts it. It also opens while that computer is off.',
   pageNotKept: 'This page comes from {host}, and trusts it. It opens only while that computer is on.',
-  networkLink: 'Link to this network, without an invitation',
+  networkLink: 'Wallet link of this network, without an invitation',
   move: 'Move this wallet',
   moveHow:
     'On the other device, or at the club’s new address, open the wallet page and scan or paste the code. ' +
@@ -308,14 +308,14 @@ export default {
   busy: 'The club’s computer is busy. Try again in a moment.',
   catchingUp: 'The club’s computer is still catching up. Try again later.',
   outOfOrder: 'The club’s computer has a problem. Tell the treasurer if it lasts.',
-  misdirected: 'The club’s computer has another address now. Ask a member for a new link, and open it.',
+  misdirected: 'The club’s computer has another address now. Ask a member for a new wallet link, and open it.',
   forged: 'The proof is damaged or forged.',
   untrusted: 'The proof is confirmed by computers that are not known as those of the club.',
   oldProof: 'The proof cannot be told from a forgery. Ask the treasurer to update Kindling.',
   trustExpired: 'What this wallet knows of the club is more than 400 days old.',
   otherNetwork: 'This belongs to another network.',
   unreadable: 'This cannot be read: it was cut or changed, or is from a later release.',
-  badLink: 'This is no complete link for a phone. Ask for a new one.',
+  badLink: 'This is no complete wallet link. Ask for a new one.',
   badRequest: 'This is no complete text to sign. Paste all of it, or ask its sender for a new copy.',
   badWords: 'One word is wrong, or two are in the wrong order.',
   wordCount: 'A wallet has 24 words, and these are {count}.',

@@ -60,7 +60,7 @@ export default {
     'red.',
   restoreNeedsLink:
     'Ningún ordenador de un club responde en {host}. Inténtalo más tarde, o pide a un miembro el enlace de ' +
-    '«Más», «Esta red», y ábrelo.',
+    'monedero de «Más», «Esta red», y ábrelo.',
   restoreElsewhere: 'El monedero del club tiene otra dirección. Abre {url} e introduce allí tus palabras.',
   restoreStranger:
     'Estas palabras no son de ningún miembro de este club. Compáralas con tu papel o pregunta al tesorero.',
@@ -73,7 +73,7 @@ export default {
   checkPaper: 'Revisa tu papel',
   word: 'Palabra {position}',
   wrongWord: 'La palabra {position} es otra. Vuelve atrás y compara con tu papel.',
-  trustLink: '¿Confiar en este enlace? Acepta solo si te lo dio un miembro que conoces.',
+  trustLink: '¿Confiar en este enlace de monedero? Acepta solo si te lo dio un miembro que conoces.',
 
   // Balance and history
   yourBalance: 'Tu saldo',
@@ -82,7 +82,7 @@ export default {
   unverified: 'Según un solo ordenador: en esta red, ningún pago es definitivo.',
   paymentsWait: 'Los pagos esperan aquí y se envían más tarde, con este monedero abierto.',
   balanceOf: 'Este es el saldo del {time}.',
-  needsLink: 'Pide un enlace nuevo a un miembro y ábrelo.',
+  needsLink: 'Pide un nuevo enlace de monedero a un miembro y ábrelo.',
   history: 'Historial',
   nothingYet: 'Nada todavía.',
   showOlder: 'Ver anteriores',
@@ -215,7 +215,7 @@ export default {
     'los votos.',
   pageKept: 'Esta página viene de {host} y confía en él. También se abre con ese ordenador apagado.',
   pageNotKept: 'Esta página viene de {host} y confía en él. Solo se abre con ese ordenador encendido.',
-  networkLink: 'Enlace a esta red, sin invitación',
+  networkLink: 'Enlace de monedero de esta red, sin invitación',
   move: 'Trasladar este monedero',
   moveHow:
     'En el otro dispositivo, o en la nueva dirección del club, abre la página del monedero y escanea o pega el ' +
@@ -317,14 +317,15 @@ export default {
   busy: 'El ordenador del club está ocupado. Inténtalo de nuevo en un momento.',
   catchingUp: 'El ordenador del club aún se está poniendo al día. Inténtalo más tarde.',
   outOfOrder: 'El ordenador del club tiene un problema. Avisa al tesorero si continúa.',
-  misdirected: 'El ordenador del club tiene ahora otra dirección. Pide un enlace nuevo a un miembro y ábrelo.',
+  misdirected:
+    'El ordenador del club tiene ahora otra dirección. Pide un nuevo enlace de monedero a un miembro y ábrelo.',
   forged: 'La prueba está dañada o falsificada.',
   untrusted: 'La prueba está confirmada por ordenadores que no constan como del club.',
   oldProof: 'La prueba no se distingue de una falsificación. Pide al tesorero que actualice Kindling.',
   trustExpired: 'Lo que este monedero sabe del club tiene más de 400 días.',
   otherNetwork: 'Esto pertenece a otra red.',
   unreadable: 'Esto no se puede leer: está incompleto, alterado o es de una versión posterior.',
-  badLink: 'Este no es un enlace completo para un móvil. Pide uno nuevo.',
+  badLink: 'Este no es un enlace de monedero completo. Pide uno nuevo.',
   badRequest: 'Este no es un texto completo para firmar. Pégalo entero o pide otra copia.',
   badWords: 'Una palabra es incorrecta, o dos están intercambiadas.',
   wordCount: 'Un monedero tiene 24 palabras, y aquí hay {count}.',

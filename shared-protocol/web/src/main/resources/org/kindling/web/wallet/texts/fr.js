@@ -60,8 +60,8 @@ export default {
     'Ne les saisissez que si {host} appartient à votre club. Cette page peut les lire, et indique au ' +
     'portefeuille quel réseau est le vôtre.',
   restoreNeedsLink:
-    'Aucun ordinateur de club ne répond à {host}. Réessayez plus tard, ou demandez à un membre le lien sous ' +
-    '« Plus », « Ce réseau », et ouvrez-le.',
+    'Aucun ordinateur de club ne répond à {host}. Réessayez plus tard, ou demandez à un membre le lien de ' +
+    'portefeuille sous « Plus », « Ce réseau », et ouvrez-le.',
   restoreElsewhere: 'Le portefeuille du club a une autre adresse. Ouvrez {url} et saisissez-y vos mots.',
   restoreStranger:
     'Ces mots n’appartiennent à aucun membre de ce club. Comparez-les avec votre papier, ou demandez au trésorier.',
@@ -74,7 +74,8 @@ export default {
   checkPaper: 'Vérifiez votre papier',
   word: 'Mot {position}',
   wrongWord: 'Le mot {position} est différent. Revenez en arrière et comparez avec votre papier.',
-  trustLink: 'Faire confiance à ce lien ? N’acceptez que s’il vient d’un membre que vous connaissez.',
+  trustLink:
+    'Faire confiance à ce lien de portefeuille ? N’acceptez que s’il vient d’un membre que vous connaissez.',
 
   // Balance and history
   yourBalance: 'Votre solde',
@@ -83,7 +84,7 @@ export default {
   unverified: 'Selon un seul ordinateur : dans ce réseau, aucun paiement n’est définitif.',
   paymentsWait: 'Les paiements attendent ici et partiront plus tard, quand ce portefeuille sera ouvert.',
   balanceOf: 'Ceci est le solde du {time}.',
-  needsLink: 'Demandez un nouveau lien à un membre, et ouvrez-le.',
+  needsLink: 'Demandez un nouveau lien de portefeuille à un membre, et ouvrez-le.',
   history: 'Historique',
   nothingYet: 'Rien pour l’instant.',
   showOlder: 'Afficher la suite',
@@ -215,7 +216,7 @@ export default {
     'voix ne sont pas là.',
   pageKept: 'Cette page vient de {host}, et lui fait confiance. Elle s’ouvre aussi quand cet ordinateur est éteint.',
   pageNotKept: 'Cette page vient de {host}, et lui fait confiance. Elle ne s’ouvre que si cet ordinateur est allumé.',
-  networkLink: 'Lien vers ce réseau, sans invitation',
+  networkLink: 'Lien de portefeuille de ce réseau, sans invitation',
   move: 'Transférer ce portefeuille',
   moveHow:
     'Sur l’autre appareil, ou à la nouvelle adresse du club, ouvrez la page du portefeuille et scannez ou collez ' +
@@ -317,14 +318,15 @@ export default {
   busy: 'L’ordinateur du club est occupé. Réessayez dans un instant.',
   catchingUp: 'L’ordinateur du club rattrape encore son retard. Réessayez plus tard.',
   outOfOrder: 'L’ordinateur du club a un problème. Prévenez le trésorier si cela dure.',
-  misdirected: 'L’ordinateur du club a changé d’adresse. Demandez un nouveau lien à un membre, et ouvrez-le.',
+  misdirected:
+    'L’ordinateur du club a changé d’adresse. Demandez un nouveau lien de portefeuille à un membre, et ouvrez-le.',
   forged: 'La preuve est endommagée ou falsifiée.',
   untrusted: 'La preuve est confirmée par des ordinateurs qui ne sont pas connus comme ceux du club.',
   oldProof: 'Impossible de distinguer la preuve d’un faux. Demandez au trésorier de mettre à jour Kindling.',
   trustExpired: 'Ce que ce portefeuille sait du club date de plus de 400 jours.',
   otherNetwork: 'Ceci appartient à un autre réseau.',
   unreadable: 'Ceci est illisible : incomplet, modifié ou issu d’une version plus récente.',
-  badLink: 'Ceci n’est pas un lien complet pour téléphone. Demandez-en un nouveau.',
+  badLink: 'Ceci n’est pas un lien de portefeuille complet. Demandez-en un nouveau.',
   badRequest: 'Ceci n’est pas un texte à signer complet. Collez-le en entier, ou demandez une nouvelle copie.',
   badWords: 'Un mot est faux, ou deux sont inversés.',
   wordCount: 'Un portefeuille a 24 mots, et il y en a {count}.',

@@ -14,7 +14,7 @@ import org.kindling.peer.boundary.Limits;
 
 /** docs/limits.md states the values of {@link Limits#standard()}. */
 final class LimitsPageTest {
-    private static final Pattern SECTION = Pattern.compile("## .*\\(`Limits\\.(\\w+)`\\)");
+    private static final Pattern SECTION = Pattern.compile("### .*\\(`Limits\\.(\\w+)`\\)");
     private static final Pattern ROW = Pattern.compile("\\| (`[^|]+) \\| ([^|]+) \\|.*");
     private static final Pattern VALUE = Pattern.compile("([\\d,]*\\d)(?: (ms|s|min|h|KiB|MiB)\\b)?.*");
     private static final Map<String, Long> UNITS =
@@ -45,7 +45,7 @@ final class LimitsPageTest {
         Map<String, Long> limits = new LinkedHashMap<>();
         String group = "";
         for (String line : page.text().lines().toList()) {
-            if (line.startsWith("## ")) {
+            if (line.startsWith("#")) {
                 Matcher section = SECTION.matcher(line);
                 group = section.matches() ? section.group(1) : "";
             }

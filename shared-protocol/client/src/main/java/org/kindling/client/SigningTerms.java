@@ -50,7 +50,8 @@ public record SigningTerms(Duration validFor, long feeMax, String feeMaxName, Op
         if (signer.needsOthers() && !payload.isFree()) {
             throw new RefusedException(
                     RefusedException.Reason.WRONG_SIGNERS,
-                    "several keys must sign for this account, and this is only one of them; nothing was sent");
+                    "several keys must sign for this account, and this is only one of them; nothing was sent;"
+                            + " begin the payment, and let the others co-sign it");
         }
         return signer.sign(payload, fee(signer, payload));
     }

@@ -44,13 +44,15 @@ public record KeptKey(Path data) {
     /** What one start has changed. It holds only if the peer gets to write its history. */
     public static final class Taken {
         private final Path wallet;
+        private final Consumer<String> messages;
         private final Optional<SignerFile> historyBefore;
         private final Deque<Path> created = new ArrayDeque<>();
         private @Nullable Path copy;
         private boolean replacesLost;
 
-        private Taken(Path wallet) {
+        private Taken(Path wallet, Consumer<String> messages) {
             this.wallet = wallet;
+            this.messages = messages;
             this.historyBefore = history(wallet);
         }
 
@@ -66,6 +68,10 @@ public record KeptKey(Path data) {
                 // Without the mark, it also counts after a move.
                 delete(markOf(used.get()));
             } else if (Files.isRegularFile(wallet)) {
+                if (copy != null && created.contains(copy)) {
+                    messages.accept("the peer has not used the copy of its key, and removes it; '" + wallet
+                            + "' must stay where it is until the next start");
+                }
                 created.forEach(Taken::delete);
                 if (replacesLost && !history(wallet).equals(historyBefore)) {
                     // The take-over has taken effect, where no copy can be written.
@@ -96,7 +102,7 @@ public record KeptKey(Path data) {
      * @param isLasting whether later starts use this wallet, too
      */
     public Taken take(Path wallet, boolean isLasting, Consumer<String> messages) {
-        Taken taken = new Taken(wallet);
+        Taken taken = new Taken(wallet, messages);
         if (!Files.isRegularFile(wallet)) {
             return taken;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,10 +68,12 @@ final class KeptKeyTest {
         Path wallet = create("private");
         run("me", wallet);
         List<Path> before = files();
+        List<String> said = new ArrayList<>();
 
-        kept("backup").take(wallet, true, message -> {}).release();
+        kept("backup").take(wallet, true, said::add).release();
 
         assertThat(files()).isEqualTo(before);
+        assertThat(said).last().asString().contains(wallet + "' must stay where it is");
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.peer.shell.Facilities;
+import org.kindling.peer.shell.PeerOptions;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.NetworkSpec;
 
@@ -160,8 +161,20 @@ public final class LocalNetwork implements AutoCloseable {
         return add(Optional.of(invitation), invitation.trackers());
     }
 
+    /**
+     * Starts a further peer in this JVM with exactly these options, also at each restart. It may belong to another
+     * network.
+     */
+    public LocalPeer add(PeerOptions options) {
+        return add(Optional.of(options), Optional.empty(), options.trackers());
+    }
+
     private LocalPeer add(Optional<Capsule> invitation, List<String> trackers) {
-        LocalPeer peer = new LocalPeer(plan, facilities, peers.size(), trackers, this::started);
+        return add(Optional.empty(), invitation, trackers);
+    }
+
+    private LocalPeer add(Optional<PeerOptions> options, Optional<Capsule> invitation, List<String> trackers) {
+        LocalPeer peer = new LocalPeer(plan, facilities, peers.size(), options, trackers, this::started);
         peer.start(invitation, trackers);
         peers.add(peer);
         updateBans();

@@ -11,22 +11,32 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.MachineShare;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
+import org.kindling.localnet.spec.DevKeys;
+import org.kindling.localnet.spec.GenesisInvitation;
+import org.kindling.localnet.spec.MemberNetwork;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.membership.MembershipRules;
 
 /** The settings of a {@link LocalNetwork}. */
 public final class LocalNetworkBuilder {
+    private static final Height LAST_JOIN = Height.of(1_000_000_000);
+
     private final Path directory;
     private int peers = 4;
     private String name = "local";
     private int accounts = 4;
     private Duration slot = Duration.ofMillis(500);
     private Optional<NetworkSpec> spec = Optional.empty();
+    private boolean isPrivate;
     private boolean hasTracker = true;
     private boolean isProcesses;
     private Optional<Limits> limits = Optional.empty();
@@ -51,6 +61,18 @@ public final class LocalNetworkBuilder {
             Consumer<String> exits) {
         boolean isAtHome(int peer) {
             return firstAtHome.isPresent() && peer >= firstAtHome.getAsInt();
+        }
+
+        /** Adds an invitation to the capsule of a peer, if the first development account is an administrator. */
+        Optional<Capsule> admitting(Optional<Capsule> capsule) {
+            KeyPair admin = DevKeys.key(spec.name(), 0);
+            if (!spec.membership().admins().contains(admin.publicKey())
+                    || capsule.flatMap(Capsule::invitation).isPresent()) {
+                return capsule;
+            }
+            Capsule own = new GenesisInvitation(1, LAST_JOIN, "").of(spec, admin, List.of());
+            return Optional.of(
+                    capsule.flatMap(given -> own.invitation().map(given::with)).orElse(own));
         }
     }
 
@@ -80,6 +102,15 @@ public final class LocalNetworkBuilder {
     /** The interval between the blocks of a new network; 500 ms by default. A block is final two or three later. */
     public LocalNetworkBuilder slot(Duration interval) {
         slot = interval;
+        return this;
+    }
+
+    /**
+     * Whether a new network is private; it is open by default. A private one has the latest rules and no fees. The
+     * first development account is its administrator, and invites each peer as a member.
+     */
+    public LocalNetworkBuilder membersOnly(boolean isWanted) {
+        isPrivate = isWanted;
         return this;
     }
 
@@ -187,6 +218,9 @@ public final class LocalNetworkBuilder {
         List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, StakeNetwork.VALIDATORS_MAX));
         NetworkSpec network = StakeNetwork.development(name, validators, slot.toMillis(), accounts);
         StakeNetwork.writeKeys(directory, validators);
-        return network;
+        return isPrivate
+                ? MemberNetwork.spec(network, MembershipRules.Access.PRIVATE, 1, List.of(DevKeys.key(name, 0)))
+                        .with(new RuleSet(RuleSet.LATEST_VERSION, /* idleMillis= */ 0, /* quotaBytes= */ 0))
+                : network;
     }
 }

@@ -52,6 +52,10 @@ public final class LocalPeer {
     private final LocalNetworkBuilder.Plan plan;
     private final Facilities facilities;
     private final int number;
+
+    /** Empty if the network chooses the options. */
+    private final Optional<PeerOptions> given;
+
     private final List<String> trackers;
     private final Consumer<LocalPeer> onStart;
     private final Optional<Path> keyFile;
@@ -83,11 +87,13 @@ public final class LocalPeer {
             LocalNetworkBuilder.Plan plan,
             Facilities facilities,
             int number,
+            Optional<PeerOptions> given,
             List<String> trackers,
             Consumer<LocalPeer> onStart) {
         this.plan = plan;
         this.facilities = facilities;
         this.number = number;
+        this.given = given;
         this.trackers = trackers;
         this.onStart = onStart;
         this.keyFile = Optional.of(StakeNetwork.keyFile(plan.directory(), number + 1))
@@ -102,17 +108,17 @@ public final class LocalPeer {
 
     /** Whether the network has started with it. */
     public boolean isFounder() {
-        return number < plan.peers();
+        return given.isEmpty() && number < plan.peers();
     }
 
     /** Whether it is behind a simulated router. */
     public boolean isAtHome() {
-        return plan.isAtHome(number);
+        return given.isEmpty() && plan.isAtHome(number);
     }
 
     /** Its data directory. */
     public Path directory() {
-        return NetworkDirectory.peer(plan.directory(), number);
+        return given.map(PeerOptions::directory).orElseGet(() -> NetworkDirectory.peer(plan.directory(), number));
     }
 
     /** Whether it was started, and not stopped or killed since. */
@@ -154,10 +160,12 @@ public final class LocalPeer {
         }
         api = null;
         startNanos = System.nanoTime();
-        if (plan.isProcesses()) {
-            startProcess(invitation, trackerUrls);
+        if (given.isPresent()) {
+            startInJvm(given.get().asking(trackerUrls));
+        } else if (plan.isProcesses()) {
+            startProcess(plan.admitting(invitation), trackerUrls);
         } else {
-            startInJvm(invitation, trackerUrls);
+            startInJvm(options(invitation, trackerUrls));
         }
         onStart.accept(this);
     }
@@ -170,17 +178,20 @@ public final class LocalPeer {
      * An invited newcomer fetches the network spec from the peers that its invitation names. Among homes it may reach
      * none of them, and has the spec as from a capsule file.
      */
-    private void startInJvm(Optional<Capsule> invitation, List<String> trackerUrls) {
+    private PeerOptions options(Optional<Capsule> invitation, List<String> trackerUrls) {
         PeerOptions options = PeerOptions.in(directory())
                 .within(plan.limits())
                 .listeningOn(plan.host(), 0)
                 .asking(trackerUrls);
         options = isFounder() || isAtHome() || invitation.isEmpty() ? options.of(plan.spec()) : options;
         options = isAtHome() ? options.traversing(AT_HOME) : options;
-        options = invitation.isPresent() ? options.invitedBy(invitation.get()) : options;
+        options = plan.admitting(invitation).map(options::invitedBy).orElse(options);
         options = key.isPresent() ? options.validating(key.get()) : options;
-        RunningPeer started =
-                RunningPeer.start(facilities, isMiner() ? options.mining() : options, ApiAddress.ANY_LOOPBACK_PORT);
+        return isMiner() ? options.mining() : options;
+    }
+
+    private void startInJvm(PeerOptions options) {
+        RunningPeer started = RunningPeer.start(facilities, options, ApiAddress.ANY_LOOPBACK_PORT);
         node = started.node().node();
         connected(new Api(started.apiUrl(), started.node().apiToken()));
         inJvm = started;

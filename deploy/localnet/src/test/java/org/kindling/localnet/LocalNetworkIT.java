@@ -12,8 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.Confirmation;
+import org.kindling.api.member.RoleName;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.client.KindlingClient;
 import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.Await;
@@ -39,6 +43,29 @@ final class LocalNetworkIT {
 
         try (LocalNetwork resumed = LocalNetwork.start(directory, 2)) {
             Await.until("the payment to be found", TIMEOUT, () -> isFinal(resumed.peer(1), payment));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thePeersOfAPrivateNetworkBecomeMembersAndAPaymentBecomesFinal(boolean hasTracker) throws IOException {
+        try (LocalNetwork network = LocalNetwork.builder(directory)
+                .peers(1)
+                .membersOnly(true)
+                .tracker(hasTracker)
+                .start()) {
+            LocalPeer newcomer = hasTracker ? network.add() : network.add(network.requireInvitation());
+            KindlingClient client = network.peer(0).client();
+
+            Hash payment = client.pay(network.wallet(1), client.address(network.wallet(2)), 5)
+                    .id();
+
+            assertThat(network.spec().membership().isPrivate()).isTrue();
+            Await.until("the payment to be final", TIMEOUT, () -> isFinal(newcomer, payment));
+            Await.until(
+                    "both peers to be members",
+                    TIMEOUT,
+                    () -> network.peers().stream().allMatch(LocalNetworkIT::isMember));
         }
     }
 
@@ -79,6 +106,13 @@ final class LocalNetworkIT {
                     .hasSize(10)
                     .doesNotHaveDuplicates();
         }
+    }
+
+    private static boolean isMember(LocalPeer peer) {
+        return peer.status()
+                .flatMap(StatusAnswer::membership)
+                .filter(own -> own.role() == RoleName.MEMBER)
+                .isPresent();
     }
 
     private static boolean isFinal(LocalPeer peer, Hash payment) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.localnet.spec.GenesisInvitation;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;

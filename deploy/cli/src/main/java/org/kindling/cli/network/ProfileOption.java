@@ -1,7 +1,6 @@
 package org.kindling.cli.network;
 
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -15,16 +14,14 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
-import org.kindling.protocol.Bytes;
+import org.kindling.localnet.spec.GenesisInvitation;
+import org.kindling.localnet.spec.MemberNetwork;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.membership.MembershipRules;
-import org.kindling.protocol.membership.NetworkSecret;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
@@ -150,32 +147,15 @@ final class ProfileOption {
         return needed == null ? half : needed;
     }
 
-    /** The same network with members. Transactions are free there, because new members have no units. */
+    /** The same network with members, unless it is open. */
     NetworkSpec applyTo(NetworkSpec open, List<KeyPair> keys) {
         if (!hasMembers()) {
             return open;
         }
-        boolean isPrivate = profile == Profile.PRIVATE;
-        byte[] secret = new byte[isPrivate ? NetworkSecret.SIZE : 0];
-        new SecureRandom().nextBytes(secret);
-        List<PublicKey> adminKeys =
-                keys.stream().map(KeyPair::publicKey).sorted().toList();
+        MembershipRules.Access access =
+                profile == Profile.PRIVATE ? MembershipRules.Access.PRIVATE : MembershipRules.Access.COMMUNITY;
         try {
-            return new NetworkSpec(
-                    open.name(),
-                    open.genesisTimeMillis(),
-                    open.addressPrefix(),
-                    open.rulesId(),
-                    open.rules(),
-                    open.blockReward(),
-                    Amount.ZERO,
-                    open.allocations(),
-                    open.voting(),
-                    new MembershipRules(
-                            isPrivate ? MembershipRules.Access.PRIVATE : MembershipRules.Access.COMMUNITY,
-                            Bytes.wrap(secret),
-                            adminsNeeded(),
-                            adminKeys));
+            return MemberNetwork.spec(open, access, adminsNeeded(), keys);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "invalid network parameters: " + e.getMessage(), e);
         }

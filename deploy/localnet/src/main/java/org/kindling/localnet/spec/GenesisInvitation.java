@@ -1,4 +1,4 @@
-package org.kindling.cli.network;
+package org.kindling.localnet.spec;
 
 import java.security.SecureRandom;
 import java.util.List;
@@ -19,9 +19,9 @@ import org.kindling.protocol.membership.MemberRole;
  * @param last last block in which it can be used
  * @param name text that all members can read; may be empty
  */
-record GenesisInvitation(int uses, Height last, String name) {
+public record GenesisInvitation(int uses, Height last, String name) {
     /** @param trackers where its holders find the peers; empty for peers that have other ways */
-    Capsule of(NetworkSpec network, KeyPair founder, List<String> trackers) {
+    public Capsule of(NetworkSpec network, KeyPair founder, List<String> trackers) {
         KeyPair invitation = KeyPair.generate(new SecureRandom());
         Grant.Content content =
                 new Grant.Content(network.id(), invitation.publicKey(), MemberRole.MEMBER, uses, last, name);

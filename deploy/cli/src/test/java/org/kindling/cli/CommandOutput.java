@@ -1,5 +1,7 @@
 package org.kindling.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +14,22 @@ import org.kindling.cli.settings.Settings;
 
 /** Output and exit code of a command that ran in this process without environment variables and settings file. */
 public record CommandOutput(int exitCode, String out, String err) {
+    /** Expects that the command has succeeded. */
+    public CommandOutput ok() {
+        assertThat(exitCode).as(err).isZero();
+        return this;
+    }
+
+    /** The stdout of a command that has succeeded, without the end of the line. */
+    public String text() {
+        return ok().out().strip();
+    }
+
+    /** The same as JSON. */
+    public JsonNode json() throws JsonProcessingException {
+        return new ObjectMapper().readTree(text());
+    }
+
     /** The last line of stderr, where {@code --json} describes a failure. */
     public JsonNode failure() throws JsonProcessingException {
         String lines = err.strip();

@@ -17,24 +17,32 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.UnaryOperator;
 
 /** An HTTP proxy on loopback whose requests a peer takes for those of another machine. */
-final class ForwardingProxy implements AutoCloseable {
+public final class ForwardingProxy implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final BlockingQueue<Integer> statuses = new LinkedBlockingQueue<>();
     private final String target;
+    private final UnaryOperator<String> paths;
 
     ForwardingProxy(String target) throws IOException {
+        this(target, path -> path);
+    }
+
+    /** @param paths changes the path and query of each request */
+    public ForwardingProxy(String target, UnaryOperator<String> paths) throws IOException {
         this.target = target;
+        this.paths = paths;
         server.setExecutor(threads);
         server.createContext("/", this::forward);
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -46,7 +54,8 @@ final class ForwardingProxy implements AutoCloseable {
     }
 
     private void forward(HttpExchange exchange) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(target + exchange.getRequestURI()))
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(target + paths.apply(exchange.getRequestURI().toString())))
                 .method(
                         exchange.getRequestMethod(),
                         HttpRequest.BodyPublishers.ofByteArray(

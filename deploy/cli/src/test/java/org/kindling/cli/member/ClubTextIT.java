@@ -1,13 +1,14 @@
 package org.kindling.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.member.Club.succeeded;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
 
 /** Names, references and files of a treasurer on their way through a running network. */
 final class ClubTextIT {
@@ -18,72 +19,56 @@ final class ClubTextIT {
 
     @Test
     void aNameWithJoinersIsListedAndItsInvitationIsFoundInAMail() throws Exception {
-        try (Club club = new Club(directory)) {
-            String invitation = succeeded(club.admin("invite", "create", "--name", TEXT))
-                    .out()
-                    .strip();
+        try (TestNetwork club = Networks.club(directory)) {
+            String invitation = club.me().admin("invite create --name %s", TEXT).text();
             String mail = "„" + invitation.substring(0, 70) + "\n> " + invitation.substring(70) + "“.";
 
-            assertThat(club.at("me", "invite", "list").out()).contains(TEXT);
-            assertThat(succeeded(club.admin("member", "revoke", mail, "--dry-run"))
-                            .err())
+            assertThat(club.me().run("invite list").out()).contains(TEXT);
+            assertThat(club.me().admin("member revoke %s --dry-run", mail).ok().err())
                     .contains(TEXT);
-            assertThat(club.admin("invite", "create", "--name", "J\uFFFD\uFFFDrg")
-                            .err())
+            assertThat(club.me().admin("invite create --name J\uFFFD\uFFFDrg").err())
                     .contains("UTF-8 locale");
         }
     }
 
     @Test
     void theHeightThatARefusalNamesMakesAnOfflinePaymentValid() throws Exception {
-        try (Club club = new Club(directory)) {
-            String refusal = club.at("me", "wallet", "submit", signed(club, "5000000"))
+        try (TestNetwork club = Networks.club(directory)) {
+            String refusal = club.me()
+                    .run("wallet submit %s", signed(club, "5000000"))
                     .err()
                     .strip();
             assertThat(refusal).containsPattern("--height [0-9]+$");
 
             String file = signed(club, refusal.substring(refusal.lastIndexOf(' ') + 1));
-            String id = succeeded(club.at("me", "wallet", "submit", file, "--wait", "available:1"))
-                    .out()
-                    .strip();
+            String id =
+                    club.me().run("wallet submit %s --wait available:1", file).text();
 
-            assertThat(club.at("me", "tx", id).out()).contains(TEXT);
+            assertThat(club.me().run("tx %s", id).out()).contains(TEXT);
         }
     }
 
     @Test
     void theAlternativesBesideAnOfflinePaymentMakeItValidOnAShorterChain() throws Exception {
-        try (Club club = new Club(directory)) {
+        try (TestNetwork club = Networks.club(directory)) {
             Path file = Path.of(signed(club, "5000000"));
             Files.writeString(
                     Path.of(file + ".alternatives"),
                     Files.readString(file) + Files.readString(Path.of(signed(club, "0"))));
 
-            String id = succeeded(club.at("me", "wallet", "submit", file.toString(), "--wait", "available:1"))
-                    .out()
-                    .strip();
+            String id =
+                    club.me().run("wallet submit %s --wait available:1", file).text();
 
-            assertThat(club.at("me", "tx", id).out()).contains(TEXT);
+            assertThat(club.me().run("tx %s", id).out()).contains(TEXT);
         }
     }
 
-    private String signed(Club club, String height) throws Exception {
-        String wallet = club.path("club/founder.wallet");
-        String to =
-                succeeded(CommandOutput.by("wallet", "address", wallet)).out().strip() + "=1";
-        String[] line = {
-            "wallet",
-            "sign",
-            wallet,
-            "--network=" + club.path("club"),
-            "--nonce=0",
-            "--height=" + height,
-            "--to=" + to,
-            "--reference=" + TEXT
-        };
-        return Files.writeString(
-                        directory.resolve(height + ".tx"),
-                        succeeded(CommandOutput.by(line)).out())
+    private String signed(TestNetwork club, String height) throws Exception {
+        String to = club.run("wallet address ~/club/founder.wallet").text();
+        CommandOutput signed = club.run(
+                "wallet sign ~/club/founder.wallet --network=~/club --nonce=0 --height=%s --to=%s=1 --reference=%s",
+                height, to, TEXT);
+        return Files.writeString(directory.resolve(height + ".tx"), signed.ok().out())
                 .toString();
     }
 }

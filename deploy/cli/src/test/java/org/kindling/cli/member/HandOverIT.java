@@ -1,7 +1,6 @@
 package org.kindling.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.member.Club.succeeded;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
-import org.kindling.cli.option.CapsuleArgument;
-import org.kindling.client.wallet.WalletFile;
-import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.Production;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
 import org.kindling.tracker.Patience;
 
 /** The founder hands the network over to a server, whose validator key is a wallet. */
@@ -26,16 +23,15 @@ final class HandOverIT {
     @TempDir
     private Path directory;
 
-    private Club club;
+    private TestNetwork club;
 
     @BeforeEach
     void appointTheServer() throws IOException {
-        club = new Club(directory);
-        succeeded(CommandOutput.by("wallet", "new", club.path("server.wallet")));
-        club.joinWithWallet("Server", club.path("server.wallet"));
+        club = Networks.club(directory);
+        club.run("wallet new ~/server.wallet").ok();
+        club.joinWithWallet("Server", "server.wallet");
         club.awaitContact("Server", "synced");
-        succeeded(
-                club.admin("member", "promote", club.path("server.wallet"), "--role", "validator", "--wait", "final"));
+        club.play("admin@me$ member promote ~/server.wallet --role validator --wait final");
     }
 
     @AfterEach
@@ -45,11 +41,11 @@ final class HandOverIT {
 
     @Test
     void aRepeatedRemovalSaysThatTheValidatorIsStillNeededAndWaitsForIt() throws IOException {
-        club.stop("Server");
-        succeeded(club.admin("member", "revoke", club.key(FOUNDING), "--force", "--wait", "available:1"));
+        club.peer("Server").stop();
+        club.play("admin@me$ member revoke %s --force --wait available:1", club.key(FOUNDING));
 
-        CommandOutput again = club.admin("member", "revoke", club.key(FOUNDING));
-        CommandOutput waiting = club.admin("member", "revoke", club.key(FOUNDING), "--wait", "final", "--timeout", "1");
+        CommandOutput again = club.me().admin("member revoke %s", club.key(FOUNDING));
+        CommandOutput waiting = club.me().admin("member revoke %s --wait final --timeout 1", club.key(FOUNDING));
 
         assertThat(again.err()).contains("is already removed", "keep its peer running");
         assertThat(waiting.exitCode()).isNotZero();
@@ -58,21 +54,18 @@ final class HandOverIT {
 
     @Test
     void aCopyOfTheOnlyValidatorKeyStillWaitsAfterARestart() throws IOException {
-        succeeded(club.admin("member", "revoke", club.key(FOUNDING), "--wait", "final"));
+        club.me().admin("member revoke %s --wait final", club.key(FOUNDING)).ok();
         Patience.until(
                 "the network is too old for a first start",
-                () -> club.read("me", "/v1/finality").at("/final/slot").asLong() > 40);
-        club.stop("Server");
-        Path copy = Files.copy(directory.resolve("server.wallet"), directory.resolve("copy.wallet"));
-        PeerOptions options = PeerOptions.in(directory.resolve("New"))
-                .validating(WalletFile.read(copy))
-                .recordingSignaturesIn(Production.signerRecordOf(copy));
-        succeeded(club.admin("invite", "create", "--save", club.path("new.invitation")));
-        club.start("New", options.invitedBy(CapsuleArgument.read(club.path("new.invitation"))));
+                () -> club.me().finality().at("/final/slot").asLong() > 40);
+        club.peer("Server").stop();
+        Files.copy(directory.resolve("server.wallet"), directory.resolve("copy.wallet"));
+        club.me().admin("invite create --save ~/new.invitation").ok();
+        club.peer("New").start("--validator ~/copy.wallet --join ~/new.invitation");
         awaitAdviceToTakeOver();
 
-        club.stop("New");
-        club.start("New", options);
+        club.peer("New").stop();
+        club.peer("New").start("--validator ~/copy.wallet");
 
         awaitAdviceToTakeOver();
     }
@@ -80,6 +73,6 @@ final class HandOverIT {
     private void awaitAdviceToTakeOver() throws IOException {
         Patience.until(
                 "status asks for --take-over",
-                () -> club.at("New", "status").out().contains("--take-over"));
+                () -> club.peer("New").run("status").out().contains("--take-over"));
     }
 }

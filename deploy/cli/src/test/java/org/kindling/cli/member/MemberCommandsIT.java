@@ -1,8 +1,6 @@
 package org.kindling.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.member.Club.json;
-import static org.kindling.cli.member.Club.succeeded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
@@ -12,10 +10,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.ForwardingProxy;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.client.wallet.WalletFile;
-import org.kindling.peer.shell.PeerOptions;
 import org.kindling.tracker.Patience;
 
 /** The commands of administrators, with running peers. */
@@ -28,38 +27,35 @@ final class MemberCommandsIT {
 
     @Test
     void stepsThatWouldStopTheNetworkOrMissTheirMemberAreRefused() throws Exception {
-        try (Club club = new Club(directory, "--rules", "1")) {
+        try (TestNetwork club = Networks.club(directory, "--rules 1")) {
             String key = club.key("me");
             String mistyped = key.substring(0, 63) + (key.endsWith("0") ? "1" : "0");
-            succeeded(CommandOutput.by("wallet", "new", club.path("lost.wallet")));
+            club.run("wallet new ~/lost.wallet").ok();
 
-            assertThat(refusal(club.admin("member", "revoke", mistyped, "--json"), "unknown-member"))
+            assertThat(refusal(club.me().admin("member revoke %s --json", mistyped), "unknown-member"))
                     .contains("did you mean founder (" + key.substring(0, 8));
-            refusal(club.admin("member", "promote", mistyped, "--role", "admin", "--json"), "unknown-member");
-            refusal(
-                    club.admin("member", "promote", club.path("lost.wallet"), "--role", "validator", "--json"),
-                    "not-linked");
-            refusal(
-                    club.admin("member", "promote", club.path(VALIDATOR), "--role", "admin", "--json"),
-                    "last-validator");
-            refusal(club.admin("member", "revoke", "founder", "--json"), "carries-validator");
-            assertThat(club.admin("member", "revoke", "founder").err()).doesNotContain("receives no more blocks");
-            refusal(club.admin("member", "promote", "founder", "--role", "validator", "--json"), "carries-another-key");
+            refusal(club.me().admin("member promote %s --role admin --json", mistyped), "unknown-member");
+            refusal(club.me().admin("member promote ~/lost.wallet --role validator --json"), "not-linked");
+            refusal(club.me().admin("member promote ~/%s --role admin --json", VALIDATOR), "last-validator");
+            refusal(club.me().admin("member revoke founder --json"), "carries-validator");
+            assertThat(club.me().admin("member revoke founder").err()).doesNotContain("receives no more blocks");
+            refusal(club.me().admin("member promote founder --role validator --json"), "carries-another-key");
             assertThat(refusal(
-                            club.admin("member", "promote", "founder", "--role", "member", "--force", "--json"),
+                            club.me().admin("member promote founder --role member --force --json"),
                             "member-changed-since"))
                     .contains("is already an ordinary member");
-            CommandOutput tried = succeeded(club.admin(
-                    "member", "promote", club.path("lost.wallet"), "--role", "validator", "--force", "--dry-run"));
+            CommandOutput tried = club.me()
+                    .admin("member promote ~/lost.wallet --role validator --force --dry-run")
+                    .ok();
 
             assertThat(tried.err()).contains("then 2 of 2 validators must run", "has never been seen");
             assertThat(tried.out()).isEmpty();
-            JsonNode members = club.read("me", "/v1/members");
+            JsonNode members = club.me().read("/v1/members");
             assertThat(members.path("waiting")).isEmpty();
             assertThat(members.path("members").findValuesAsText("changes")).containsOnly("0");
             assertThat(members.path("members").findValuesAsText("origin"))
                     .containsExactly("founding-admin", "founding-admin", "founding-validator", "invitation");
-            assertThat(succeeded(club.at("me", "member", "list")).out())
+            assertThat(club.me().run("member list").ok().out())
                     .contains(
                             "runs on " + key.substring(0, 8),
                             "carries " + club.key(VALIDATOR).substring(0, 8))
@@ -69,185 +65,182 @@ final class MemberCommandsIT {
 
     @Test
     void aWalletJoinsAsValidatorOnlyOnceAPeerRunsWithIt() throws Exception {
-        try (Club club = new Club(directory, "--rules", "1")) {
+        try (TestNetwork club = Networks.club(directory, "--rules 1")) {
             String wallet = club.path("anna.wallet");
-            succeeded(CommandOutput.by("wallet", "new", wallet));
-            String invitation = succeeded(club.admin("invite", "create", "--role", "validator"))
-                    .out()
-                    .strip();
+            club.run("wallet new %s", wallet).ok();
+            String invitation =
+                    club.me().admin("invite create --role validator").text();
 
-            assertThat(refusal(club.at("me", "wallet", "join", wallet, invitation, "--json"), "not-linked"))
+            assertThat(refusal(club.me().run("wallet join %s %s --json", wallet, invitation), "not-linked"))
                     .contains("--validator FILE");
 
             club.joinWithWallet("anna", wallet);
             club.awaitContact("anna.wallet", "synced");
-            assertThat(succeeded(club.at("me", "wallet", "join", wallet, invitation))
-                            .err())
-                    .contains("then 2 of 2 validators must run");
+            club.play("""
+                    me$ wallet join %s %s
+                    err: then 2 of 2 validators must run
+                    """, wallet, invitation);
             club.awaitRole("anna.wallet", "validator");
-            club.awaitFinality("anna");
+            club.peer("anna").awaitNewFinalBlock();
         }
     }
 
     @Test
     @Tag("processes")
     void aPeerWithAnotherValidatorKeyDoesNotUseAnInvitationAsValidatorAndSaysWhy() throws Exception {
-        try (Club club = new Club(directory)) {
-            succeeded(CommandOutput.by("wallet", "new", club.path("anna.wallet")));
-            String invitation = succeeded(club.admin("invite", "create", "--role", "validator"))
-                    .out()
-                    .strip();
+        try (TestNetwork club = Networks.club(directory)) {
+            club.run("wallet new ~/anna.wallet").ok();
+            String invitation =
+                    club.me().admin("invite create --role validator").text();
 
-            club.start(
-                    "anna",
-                    PeerOptions.in(directory.resolve("anna"))
-                            .invitedBy(CapsuleArgument.read(invitation))
-                            .validating(WalletFile.read(directory.resolve("anna.wallet"))));
+            club.peer("anna").start("--join %s --validator ~/anna.wallet", invitation);
             Patience.until(
                     "the join is postponed",
-                    () -> club.read("anna", "/v1/status").path("membership").has("postponed"));
-            assertThat(club.at("anna", "status").out()).contains("start without --validator");
+                    () -> club.peer("anna").status().path("membership").has("postponed"));
+            assertThat(club.peer("anna").run("status").out()).contains("start without --validator");
 
-            club.stop("anna");
-            club.start("anna", PeerOptions.in(directory.resolve("anna")).invitedBy(CapsuleArgument.read(invitation)));
+            club.peer("anna").stop();
+            club.peer("anna").start("--join %s", invitation);
             club.awaitRole("anna", "validator");
             Patience.until(
                     "it says that it makes blocks",
-                    () -> club.read("anna", "/v1/status").path("mining").asBoolean());
+                    () -> club.peer("anna").status().path("mining").asBoolean());
         }
     }
 
     @Test
     void anInvitationIsListedUntilItIsWithdrawn() throws Exception {
-        try (Club club = new Club(directory)) {
-            CommandOutput created = succeeded(club.admin("invite", "create", "--name", "Dora", "--expires", "1h"));
+        try (TestNetwork club = Networks.club(directory)) {
+            CommandOutput created =
+                    club.me().admin("invite create --name Dora --expires 1h").ok();
             String text = created.out().strip();
 
             assertThat(created.err())
                     .containsPattern("admits 1 member until \\d{4}-")
                     .contains("kindling join");
-            assertThat(succeeded(club.at("me", "invite", "list")).out()).containsPattern("open +0 of 1 .* Dora");
+            assertThat(club.me().run("invite list").ok().out()).containsPattern("open +0 of 1 .* Dora");
             assertThat(Files.readString(directory.resolve("me/invitations.jsonl")))
                     .doesNotContain(
                             text,
                             CapsuleArgument.invitationIn(text).seed().hex(),
                             CapsuleArgument.invitationIn(text).secret().hex());
-            assertThat(succeeded(club.admin("member", "revoke", "dora", "--wait", "available:1"))
-                            .err())
-                    .contains("withdraws the invitation for Dora");
+            club.play("""
+                    admin@me$ member revoke dora --wait available:1
+                    err: withdraws the invitation for Dora
+                    """);
             Patience.until(
                     "it is listed as withdrawn",
-                    () -> json(club.at("me", "invite", "list", "--all", "--json"))
+                    () -> club.me()
+                            .run("invite list --all --json")
+                            .json()
                             .findValuesAsText("state")
                             .contains("withdrawn"));
-            assertThat(club.at("me", "invite", "list").out()).doesNotContain("Dora");
-            assertThat(club.admin("member", "revoke", text).err()).contains("is already withdrawn");
+            assertThat(club.me().run("invite list").out()).doesNotContain("Dora");
+            assertThat(club.me().admin("member revoke %s", text).err()).contains("is already withdrawn");
         }
     }
 
     @Test
     @Tag("processes")
     void theSafeOrderThatARefusalNamesWorks() throws Exception {
-        try (Club club = new Club(directory)) {
+        try (TestNetwork club = Networks.club(directory)) {
             club.join("Anna");
             club.awaitContact("Anna", "synced");
-            String advice = club.admin("member", "revoke", "founder").err();
+            String advice = club.me().admin("member revoke founder").err();
 
             List<String[]> commands = advice.lines()
                     .filter(line -> line.startsWith(COMMAND))
                     .map(line -> line.substring(COMMAND.length()).split(" ", -1))
                     .toList();
             assertThat(commands).as(advice).hasSize(2);
-            assertThat(succeeded(CommandOutput.by(commands.get(0))).err()).contains("then 2 of 2 validators must run");
-            assertThat(succeeded(CommandOutput.by(commands.get(1))).err())
+            assertThat(CommandOutput.by(commands.get(0)).ok().err()).contains("then 2 of 2 validators must run");
+            assertThat(CommandOutput.by(commands.get(1)).ok().err())
                     .contains("then 1 of 1 validator must run", "the peer of founder", "must keep running");
             Patience.until(
                     "the founding validator has left",
-                    () -> !club.read("me", "/v1/members/" + club.key(VALIDATOR))
+                    () -> !club.me()
+                            .read("/v1/members/" + club.key(VALIDATOR))
                             .path("countsAsValidator")
                             .asBoolean());
-            CommandOutput last = club.admin("member", "revoke", "founder", "--wait", "final", "--json");
+            CommandOutput last = club.me().admin("member revoke founder --wait final --json");
 
             assertThat(last.failure().path("reason").asText()).isEqualTo("own-peer-removed");
             assertThat(last.err()).contains("its invitation still admits 15 more members");
             Patience.until(
                     "the founder's peer is removed",
-                    () -> club.read("Anna", "/v1/members/" + club.key("me"))
+                    () -> club.peer("Anna")
+                            .read("/v1/members/" + club.key("me"))
                             .path("role")
                             .asText()
                             .equals("none"));
-            club.awaitFinality("Anna");
+            club.peer("Anna").awaitNewFinalBlock();
         }
     }
 
     @Test
     @Tag("processes")
     void decisionsQueueWhileNoValidatorRuns() throws Exception {
-        try (Club club = new Club(directory)) {
+        try (TestNetwork club = Networks.club(directory)) {
             club.join("Anna");
             club.join("Bob");
-            club.awaitFinality("Anna");
-            succeeded(CommandOutput.by("wallet", "new", club.path("carl.wallet")));
-            club.stop("me");
+            club.peer("Anna").awaitNewFinalBlock();
+            club.run("wallet new ~/carl.wallet").ok();
+            club.me().stop();
 
-            JsonNode first = json(club.adminAt("Anna", "member", "revoke", club.path("Bob.invitation"), "--json"));
-            JsonNode again = json(club.adminAt("Anna", "member", "revoke", "Bob", "--json"));
-            succeeded(club.adminAt("Anna", "member", "promote", club.path("carl.wallet"), "--role", "member"));
-            succeeded(club.adminAt("Anna", "member", "promote", club.path("carl.wallet"), "--role", "admin"));
-            club.startFounder();
+            JsonNode first = club.peer("Anna")
+                    .admin("member revoke ~/Bob.invitation --json")
+                    .json();
+            JsonNode again = club.peer("Anna").admin("member revoke Bob --json").json();
+            club.play("""
+                    admin@Anna$ member promote ~/carl.wallet --role member
+                    admin@Anna$ member promote ~/carl.wallet --role admin
+                    """);
+            club.me().start(club.asFounder());
 
             assertThat(again.path("id")).isEqualTo(first.path("id"));
             assertThat(again.path("decision")).isEqualTo(first.path("decision"));
             club.awaitRole("Bob", "none");
             club.awaitRole("carl.wallet", "admin");
-            assertThat(club.admin("member", "revoke", "Bob").err()).contains("is already removed");
+            assertThat(club.me().admin("member revoke Bob").err()).contains("is already removed");
         }
     }
 
     @Test
     @Tag("processes")
     void anApprovalIsPredictedAgain() throws Exception {
-        try (Club club = new Club(directory, "--rules", "1", "--admins", "3")) {
+        try (TestNetwork club = Networks.club(directory, "--rules 1 --admins 3")) {
             club.join("Anna");
             club.awaitContact("Anna", "synced");
-            String decision = succeeded(club.admin("member", "promote", "Anna", "--role", "validator"))
-                    .out()
-                    .strip();
-            String[] approve = {"member", "approve", decision, "--admin-key", club.path("club/admin-2.wallet")};
-            club.stop("Anna");
+            String decision =
+                    club.me().admin("member promote Anna --role validator").text();
+            String approve = "member approve " + decision + " --admin-key ~/club/admin-2.wallet";
+            club.peer("Anna").stop();
 
             club.awaitContact("Anna", "not-linked");
-            assertThat(club.at("me", approve).err()).contains("Anna", "has not been seen for", "nothing was signed");
-            assertThat(club.read("me", "/v1/peers/known").findValuesAsText("manual"))
+            assertThat(club.me().run(approve).err()).contains("Anna", "has not been seen for", "nothing was signed");
+            assertThat(club.me().read("/v1/peers/known").findValuesAsText("manual"))
                     .doesNotContain("true");
-            club.start("Anna");
+            club.peer("Anna").start();
             club.awaitContact("Anna", "synced");
 
-            assertThat(succeeded(club.at("me", approve)).err()).contains("this makes Anna", "a validator");
+            assertThat(club.me().run(approve).ok().err()).contains("this makes Anna", "a validator");
             club.awaitRole("Anna", "validator");
-            club.awaitFinality("me");
+            club.me().awaitNewFinalBlock();
         }
     }
 
     @Test
     void aPeerWithoutForecastsStillTakesDecisions() throws Exception {
-        try (Club club = new Club(directory, "--rules", "1")) {
-            String[] revoke = {
-                "member",
-                "revoke",
-                club.path("club/admin-2.wallet"),
-                "--admin-key",
-                club.path("club/founder.wallet"),
-                "--api",
-                club.apiWithoutForecasts(),
-                "--token-file",
-                club.path("me/api.token")
-            };
+        try (TestNetwork club = Networks.club(directory, "--rules 1");
+                ForwardingProxy earlier =
+                        new ForwardingProxy(club.me().api().base(), path -> path.replace("/forecast", "/unknown"))) {
+            String revoke = "member revoke ~/club/admin-2.wallet --admin-key ~/club/founder.wallet"
+                    + " --token-file ~/me/api.token --api " + earlier.url();
 
-            assertThat(succeeded(CommandOutput.by(revoke)).err()).contains("cannot predict");
+            assertThat(club.run(revoke).ok().err()).contains("cannot predict");
 
             club.awaitRole("club/admin-2.wallet", "none");
-            assertThat(CommandOutput.by(revoke).err()).contains("is already removed");
+            assertThat(club.run(revoke).err()).contains("is already removed");
         }
     }
 

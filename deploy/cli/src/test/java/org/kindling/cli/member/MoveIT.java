@@ -1,20 +1,18 @@
 package org.kindling.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.member.Club.json;
-import static org.kindling.cli.member.Club.succeeded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
 import org.kindling.cli.option.CapsuleArgument;
-import org.kindling.peer.shell.PeerOptions;
 import org.kindling.tracker.FreePort;
 
 /** {@code kindling move} in clubs that {@code init} did not found; {@code ServerIT} has the usual ones. */
@@ -25,34 +23,34 @@ final class MoveIT {
 
     @Test
     void aClubWithTheFirstRulesMovesAfterItsFirstServerWasLost() throws IOException {
-        try (Club club = new Club(directory, "--rules", "1")) {
+        try (TestNetwork club = Networks.club(directory, "--rules 1")) {
             int port = FreePort.take();
             join(club, "lost", port);
-            club.stop("lost");
+            club.peer("lost").stop();
             club.awaitContact("lost", "not-linked");
             String lost = club.key("lost").substring(0, 8);
 
-            assertThat(move(club, port, "--timeout", "1").err()).contains("kindling member revoke " + lost);
-            succeeded(club.admin("member", "revoke", lost, "--wait", "final"));
+            assertThat(move(club, port, "--timeout 1").err()).contains("kindling member revoke " + lost);
+            club.me().admin("member revoke %s --wait final", lost).ok();
             Files.delete(directory.resolve("invitation"));
             int next = FreePort.take();
             join(club, "server", next);
-            JsonNode moved = json(move(club, next, "--json"));
-            club.stop("me");
+            JsonNode moved = move(club, next, "--json").json();
+            club.me().stop();
 
             assertThat(moved.path("validators")).extracting(JsonNode::asText).containsExactly(club.key("server"));
-            club.awaitFinality("server");
+            club.peer("server").awaitNewFinalBlock();
         }
     }
 
     @Test
     void aMoveNeedsAValidatorAndEnoughAdministrators() throws IOException {
-        try (Club club = new Club(directory, "--admins", "3")) {
+        try (TestNetwork club = Networks.club(directory, "--admins 3")) {
             club.join("Anna");
 
-            CommandOutput alone = club.admin("move", "127.0.0.1", "--json");
-            CommandOutput elsewhere = club.adminAt(
-                    "Anna", "move", "127.0.0.1", "--admin-key", club.path("club/admin-2.wallet"), "--json");
+            CommandOutput alone = club.me().admin("move 127.0.0.1 --json");
+            CommandOutput elsewhere =
+                    club.peer("Anna").admin("move 127.0.0.1 --admin-key ~/club/admin-2.wallet --json");
 
             assertThat(alone.failure().path("reason").asText()).isEqualTo("approvals-missing");
             assertThat(elsewhere.failure().path("reason").asText()).isEqualTo("not-a-validator");
@@ -60,23 +58,19 @@ final class MoveIT {
     }
 
     /** The command gives up twice before the server starts; its peer still dials. */
-    private void join(Club club, String name, int port) throws IOException {
+    private void join(TestNetwork club, String name, int port) throws IOException {
         for (int run = 0; run < 2; run++) {
-            assertThat(move(club, port, "--timeout", "1").err())
+            assertThat(move(club, port, "--timeout 1").err())
                     .contains("waiting for the server to join", "repeat the command");
         }
-        club.start(
-                name,
-                CapsuleArgument.accept(
-                        PeerOptions.in(directory.resolve(name)).listeningOn("127.0.0.1", port),
-                        club.path("invitation")));
-        succeeded(club.at("me", "peers", "add", "127.0.0.1:" + port));
+        club.peer(name)
+                .start(CapsuleArgument.accept(
+                        club.peer(name).options().listeningOn("127.0.0.1", port), club.path("invitation")));
+        club.me().run("peers add 127.0.0.1:%s", port).ok();
         club.awaitRole(name, "member");
     }
 
-    private static CommandOutput move(Club club, int port, String... options) {
-        return club.admin(Stream.concat(
-                        Stream.of("move", "127.0.0.1:" + port, "--save", club.path("invitation")), Stream.of(options))
-                .toArray(String[]::new));
+    private static CommandOutput move(TestNetwork club, int port, String options) {
+        return club.me().admin("move 127.0.0.1:%s --save ~/invitation " + options, port);
     }
 }

@@ -6,16 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.kindling.cli.CommandOutput;
-import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.tracker.Patience;
@@ -26,7 +24,7 @@ final class RejoinIT {
     @TempDir
     private Path directory;
 
-    private Club club;
+    private TestNetwork club;
 
     @AfterEach
     void stop() {
@@ -38,26 +36,24 @@ final class RejoinIT {
     void oneSideRejoinsTheOtherAndNothingIsPaidTwice(String kept, String left, boolean isInvitationWithdrawn)
             throws IOException {
         found();
-        club.stop(left);
+        club.peer(left).stop();
         pay(kept, "Anna=1");
         exclude(kept, left);
         if (isInvitationWithdrawn) {
-            decide(kept, "member", "revoke", club.path("ben.invitation"));
+            club.peer(kept).admin("member revoke ~/ben.invitation --wait final").ok();
         }
         awaitRest(kept);
-        run(kept, "network", "export", club.path("kept.kindling"));
-        club.stop(kept);
+        club.peer(kept).run("network export ~/kept.kindling").ok();
+        club.peer(kept).stop();
         start(left);
         pay(left, "Anna=20");
         pay(left, "Anna=300");
         exclude(left, kept);
-        club.start(
-                "Ben",
-                PeerOptions.in(directory.resolve("Ben")).invitedBy(CapsuleArgument.read(club.path("ben.invitation"))));
+        club.peer("Ben").start("--join ~/ben.invitation");
         awaitMember(left, "Ben");
         awaitRest(left);
 
-        assertThat(run(left, "network", "conflict", club.path(kept)).out())
+        assertThat(club.peer(left).run("network conflict ~/%s", kept).ok().out())
                 .containsSubsequence(
                         "void",
                         "Dora pays 20 EUR to Anna",
@@ -66,9 +62,9 @@ final class RejoinIT {
                         "(Ben) joins",
                         "only in",
                         "Dora pays 1 EUR to Anna");
-        assertThat(club.at(left, "network", "rejoin", club.path(kept)).err()).contains("kindling stop");
-        club.stop(left);
-        assertThat(club.at(left, "network", "rejoin", club.path("Ben")).err()).contains("do not contradict");
+        assertThat(club.peer(left).run("network rejoin ~/%s", kept).err()).contains("kindling stop");
+        club.peer(left).stop();
+        assertThat(club.peer(left).run("network rejoin ~/Ben").err()).contains("do not contradict");
         LastSigned signed = lastSigned(left);
         JsonNode rejoined = rejoin(left, "kept.kindling");
         assertThat(rejoined.at("/formerValidators/0").asText()).isEqualTo(validator(left));
@@ -81,126 +77,123 @@ final class RejoinIT {
         start(left);
         Patience.until(
                 "the two sides have met",
-                () -> club.read(left, "/v1/finality").path("state").asText().equals("conflict"));
+                () -> club.peer(left).finality().path("state").asText().equals("conflict"));
         start(kept);
-        assertThat(Club.json(run(left, "network", "conflict", "--resend", "--json"))
+        assertThat(club.peer(left)
+                        .run("network conflict --resend --json")
+                        .json()
                         .path("resent"))
                 .hasSize(1);
         Patience.until("the open payment arrives", () -> spentByDora(left) == 301);
         Patience.until(
-                "it is final", () -> !run(left, "network", "conflict").out().contains("300 EUR"));
-        assertThat(run(left, "network", "conflict").out()).contains("the payer pays again");
-        assertThat(run(left, "network", "conflict", club.path(left + "/abandoned-1"))
+                "it is final",
+                () -> !club.peer(left).run("network conflict").ok().out().contains("300 EUR"));
+        assertThat(club.peer(left).run("network conflict").ok().out()).contains("the payer pays again");
+        assertThat(club.peer(left)
+                        .run("network conflict %s", club.peer(left).directory().resolve("abandoned-1"))
+                        .ok()
                         .out())
                 .contains("the payer pays again")
                 .doesNotContain("network rejoin");
         pay(left, "Anna=20");
-        assertThat(run(left, "network", "conflict").out()).contains("repeated").doesNotContain("the payer pays again");
-        assertThat(Club.json(run(left, "network", "conflict", "--resend", "--json"))
+        assertThat(club.peer(left).run("network conflict").ok().out())
+                .contains("repeated")
+                .doesNotContain("the payer pays again");
+        assertThat(club.peer(left)
+                        .run("network conflict --resend --json")
+                        .json()
                         .path("resent"))
                 .isEmpty();
 
-        club.stop("Ben");
+        club.peer("Ben").stop();
         assertThat(rejoin("Ben", kept).path("needs").asText())
                 .isEqualTo(isInvitationWithdrawn ? "invitation" : "nothing");
         for (String peer : List.of(kept, left)) {
-            club.stop(peer);
+            club.peer(peer).stop();
             start(peer);
         }
-        PeerOptions ben = PeerOptions.in(directory.resolve("Ben"));
         if (isInvitationWithdrawn) {
-            ben = ben.invitedBy(CapsuleArgument.read(invite(kept, "Ben", "second.invitation")));
+            club.peer("Ben").start("--join %s", invite(kept, "Ben", "second.invitation"));
+        } else {
+            club.peer("Ben").start();
         }
-        club.start("Ben", ben);
         awaitMember(kept, "Ben");
         appoint(kept, validator(left));
-        run(left, "wallet", "send", club.path("dora.wallet"), "--to", "Anna=4000", "--wait", "final");
+        club.peer(left)
+                .run("wallet send ~/dora.wallet --to Anna=4000 --wait final")
+                .ok();
         for (String peer : List.of(kept, left, "Ben")) {
             Patience.until(peer + " has each payment once", () -> spentByDora(peer) == 4321);
-            assertThat(club.read(peer, "/v1/finality").path("validatorCount").asInt())
+            assertThat(club.peer(peer).finality().path("validatorCount").asInt())
                     .isEqualTo(2);
         }
     }
 
     private void found() throws IOException {
-        club = new Club(directory, "--idle", "1h", "--unit", "EUR", "--decimals", "0");
+        club = Networks.club(directory, "--idle 1h --unit EUR --decimals 0");
         club.join("Anna");
-        Club.succeeded(CommandOutput.by("wallet", "new", club.path("dora.wallet")));
-        run(
-                "me",
-                "wallet",
-                "join",
-                club.path("dora.wallet"),
-                invite("me", "Dora", "dora.invitation"),
-                "--wait",
-                "final");
-        run("me", "wallet", "send", club.path("club/founder.wallet"), "--to", "Dora=9000", "--wait", "final");
+        club.run("wallet new ~/dora.wallet").ok();
+        club.play("""
+                me$ wallet join ~/dora.wallet %s --wait final
+                me$ wallet send ~/club/founder.wallet --to Dora=9000 --wait final
+                """, invite("me", "Dora", "dora.invitation"));
         appoint("me", validator("Anna"));
         awaitRest("Anna");
         invite("me", "Ben", "ben.invitation");
     }
 
     private String invite(String peer, String name, String file) {
-        Club.succeeded(club.adminAt(peer, "invite", "create", "--name", name, "--save", club.path(file)));
+        club.peer(peer).admin("invite create --name %s --save ~/%s", name, file).ok();
         return club.path(file);
     }
 
     private void appoint(String peer, String key) throws IOException {
-        decide(peer, "member", "promote", key, "--role", "validator");
+        club.peer(peer)
+                .admin("member promote %s --role validator --wait final", key)
+                .ok();
         Patience.until(
                 "two validators vote",
-                () -> club.read(peer, "/v1/finality").path("validatorCount").asInt() == 2);
+                () -> club.peer(peer).finality().path("validatorCount").asInt() == 2);
         awaitRest(peer);
     }
 
     private void exclude(String peer, String absent) throws IOException {
         Patience.until(peer + " votes alone", () -> {
-            JsonNode finality = club.read(peer, "/v1/finality");
+            JsonNode finality = club.peer(peer).finality();
             return finality.path("state").asText().equals("stalled")
                     && finality.path("votedLately").asDouble() > 0;
         });
-        decide(peer, "network", "recover", "--exclude", validator(absent));
+        club.peer(peer)
+                .admin("network recover --exclude %s --wait final", validator(absent))
+                .ok();
     }
 
     private void awaitRest(String peer) throws IOException {
         Patience.until(
                 peer + " rests",
-                () -> club.read(peer, "/v1/finality").path("words").asText().contains("rests"));
+                () -> club.peer(peer).finality().path("words").asText().contains("rests"));
     }
 
     private void awaitMember(String peer, String name) throws IOException {
         Patience.until(
                 name + " is a member at " + peer,
-                () -> club.read(peer, "/v1/members/" + club.key(name))
+                () -> club.peer(peer)
+                        .read("/v1/members/" + club.key(name))
                         .path("role")
                         .asText()
                         .equals("member"));
     }
 
-    private void decide(String peer, String... words) {
-        Club.succeeded(club.adminAt(
-                peer,
-                Stream.concat(Stream.of(words), Stream.of("--wait", "final")).toArray(String[]::new)));
-    }
-
-    private CommandOutput run(String peer, String... words) {
-        return Club.succeeded(club.at(peer, words));
-    }
-
     private void pay(String peer, String payment) {
-        run(peer, "wallet", "send", club.path("dora.wallet"), "--to", payment);
+        club.peer(peer).run("wallet send ~/dora.wallet --to %s", payment).ok();
     }
 
     private JsonNode rejoin(String peer, String other) throws IOException {
-        return Club.json(club.at(peer, "network", "rejoin", club.path(other), "--json"));
+        return club.peer(peer).run("network rejoin ~/%s --json", other).json();
     }
 
     private void start(String peer) {
-        if (peer.equals("me")) {
-            club.startFounder();
-        } else {
-            club.start(peer);
-        }
+        club.peer(peer).start(peer.equals("me") ? club.asFounder() : "");
     }
 
     private String validator(String peer) {
@@ -209,7 +202,8 @@ final class RejoinIT {
 
     private long spentByDora(String peer) throws IOException {
         return 9000
-                - club.read(peer, "/v1/members/" + club.key("dora.wallet"))
+                - club.peer(peer)
+                        .read("/v1/members/" + club.key("dora.wallet"))
                         .path("balance")
                         .asLong();
     }

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.tracker.Patience;
 
 /** {@code network upgrade}, and what version 2 of the rules adds for a club. */
 final class RulesIT {
@@ -22,112 +24,87 @@ final class RulesIT {
 
     @Test
     void twoAdministratorsUpgradeAClubWhichThenRestsAndStillPays() throws IOException {
-        try (Club club = new Club(directory, "--rules", "1", "--admins", "3")) {
-            assertThat(club.admin("network", "upgrade", "--idle", "1h", "--dry-run")
-                            .err())
-                    .contains("version 2", "nothing was signed");
-            assertThat(rules(club).path("proposals")).isEmpty();
-            assertThat(club.admin("invite", "create").err()).contains("only while the network runs");
-            CommandOutput stranger =
-                    club.at("me", "network", "upgrade", "--admin-key", club.path("club/validator-1.wallet"));
-            assertThat(stranger.exitCode()).isEqualTo(ExitCode.REFUSED.code());
-            assertThat(stranger.err()).contains("is no administrator");
-
-            Club.succeeded(club.admin("network", "upgrade"));
-            assertThat(Club.json(club.admin("network", "upgrade", "--withdraw", "--json"))
+        try (TestNetwork club = Networks.club(directory, "--rules 1 --admins 3")) {
+            club.play("""
+                    admin@me$ network upgrade --idle 1h --dry-run
+                    err: version 2
+                    err: nothing was signed
+                    """);
+            assertThat(club.me().status().at("/rules/proposals")).isEmpty();
+            club.play("""
+                    admin@me$ invite create
+                    err: only while the network runs
+                    me$ network upgrade --admin-key ~/club/validator-1.wallet
+                    exit: 4
+                    err: is no administrator
+                    admin@me$ network upgrade
+                    """);
+            assertThat(club.me()
+                            .admin("network upgrade --withdraw --json")
+                            .json()
                             .path("proposals"))
                     .isEmpty();
-            assertThat(Club.succeeded(club.admin("network", "upgrade", "--idle", "1h"))
-                            .out())
-                    .contains("1 of the 2 administrators");
-            club.stop("me");
-            club.startFounder();
-            assertThat(club.at("me", "status").out()).contains("proposed  version 2, rests up to 1h");
+            assertThat(club.me().admin("network upgrade --idle 1h").text()).contains("1 of the 2 administrators");
+            club.me().stop();
+            club.me().start(club.asFounder());
+            assertThat(club.me().run("status").out()).contains("proposed  version 2, rests up to 1h");
 
-            JsonNode after = Club.json(club.at(
-                    "me",
-                    "network",
-                    "upgrade",
-                    "--admin-key",
-                    club.path("club/admin-2.wallet"),
-                    "--until-active",
-                    "--json"));
+            JsonNode after = club.me()
+                    .run("network upgrade --admin-key ~/club/admin-2.wallet --until-active --json")
+                    .json();
+
             assertThat(after.path("idleMillis").asLong()).isEqualTo(3_600_000);
             awaitRest(club);
-            long height = club.read("me", "/v1/head").path("height").asLong();
-            Club.succeeded(club.at(
-                    "me",
-                    "wallet",
-                    "send",
-                    club.path("club/founder.wallet"),
-                    "--notarize",
-                    club.path("club/network.spec"),
-                    "--wait",
-                    "final"));
+            long height = club.me().height();
+            club.play("me$ wallet send ~/club/founder.wallet --notarize ~/club/network.spec --wait final");
             awaitRest(club);
-            assertThat(club.read("me", "/v1/head").path("height").asLong()).isGreaterThanOrEqualTo(height + 3);
-            assertThat(club.admin("network", "upgrade").err()).contains("has these rules already");
+            assertThat(club.me().height()).isGreaterThanOrEqualTo(height + 3);
+            assertThat(club.me().admin("network upgrade").err()).contains("has these rules already");
         }
     }
 
     @Test
     @Tag("processes")
     void anAdministratorExcludesALostValidatorOfARestingClubAndAppointsItAgain() throws IOException {
-        try (Club club = new Club(directory, "--idle", "1h")) {
-            club.join("Anna");
-            Club.succeeded(club.admin("member", "promote", "Anna", "--role", "validator", "--wait", "final"));
+        try (TestNetwork club = Networks.club(directory, "--idle 1h")) {
+            TestPeer anna = club.join("Anna");
+            club.play("admin@me$ member promote Anna --role validator --wait final");
             awaitRest(club);
-            assertThat(club.admin("network", "recover").err()).contains("not stalled");
-            club.stop("Anna");
-            Club.succeeded(club.at(
-                    "me",
-                    "wallet",
-                    "send",
-                    club.path("club/founder.wallet"),
-                    "--notarize",
-                    club.path("club/network.spec")));
-            Patience.until(
-                    "finality has stalled",
-                    () -> club.read("me", "/v1/finality").path("state").asText().equals("stalled"));
-            assertThat(club.at("me", "status").out())
-                    .containsSubsequence("1. start the validators", "Anna", "last resort", "kindling network recover");
+            assertThat(club.me().admin("network recover").err()).contains("not stalled");
+            anna.stop();
+            club.play("me$ wallet send ~/club/founder.wallet --notarize ~/club/network.spec");
+            club.me().awaitStall();
 
-            assertThat(Club.succeeded(
-                                    club.admin("network", "recover", "--exclude", club.key("Anna"), "--wait", "final"))
-                            .err())
-                    .contains("seen within a day");
+            club.play("""
+                    me$ status
+                    out: 1. start the validators … Anna … last resort … kindling network recover
+                    admin@me$ network recover --exclude %s --wait final
+                    err: seen within a day
+                    """, anna.key());
 
             club.awaitRole("Anna", "member");
-            club.start("Anna");
+            anna.start();
             club.awaitContact("Anna", "synced");
-            Club.succeeded(club.admin("member", "promote", "Anna", "--role", "validator", "--wait", "final"));
+            club.play("admin@me$ member promote Anna --role validator --wait final");
             awaitRest(club);
-            assertThat(club.read("me", "/v1/finality").path("validatorCount").asInt())
-                    .isEqualTo(2);
+            assertThat(club.me().finality().path("validatorCount").asInt()).isEqualTo(2);
         }
     }
 
     @Test
     void theFoundersLaptopMayStopAsSoonAsTheHandoverHasReturned() throws IOException {
-        try (Club club = new Club(directory, "--idle", "1h")) {
+        try (TestNetwork club = Networks.club(directory, "--idle 1h")) {
             club.join("Server");
             club.awaitContact("Server", "synced");
-            Club.succeeded(club.admin("member", "promote", "Server", "--role", "validator", "--wait", "final"));
 
-            CommandOutput removal =
-                    club.admin("member", "revoke", club.key("club/validator-1.wallet"), "--wait", "final");
-            club.stop("me");
+            club.play("""
+                    admin@me$ member promote Server --role validator --wait final
+                    admin@me$ member revoke %s --wait final
+                    err: may be switched off
+                    """, club.key(club.validator(1)));
+            club.me().stop();
 
-            assertThat(Club.succeeded(removal).err()).contains("may be switched off");
-            Club.succeeded(club.at(
-                    "Server",
-                    "wallet",
-                    "send",
-                    club.path("club/founder.wallet"),
-                    "--to",
-                    "Server=1",
-                    "--wait",
-                    "final"));
+            club.play("Server$ wallet send ~/club/founder.wallet --to Server=1 --wait final");
         }
     }
 
@@ -158,11 +135,7 @@ final class RulesIT {
         assertThat(directory).isEmptyDirectory();
     }
 
-    private static JsonNode rules(Club club) throws IOException {
-        return club.read("me", "/v1/status").path("rules");
-    }
-
-    private static void awaitRest(Club club) throws IOException {
-        Patience.until("the network rests", () -> rules(club).has("restsUntil"));
+    private static void awaitRest(TestNetwork club) throws IOException {
+        club.me().await("the network rests", status -> status.path("rules").has("restsUntil"));
     }
 }

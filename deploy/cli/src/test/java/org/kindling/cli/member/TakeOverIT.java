@@ -1,7 +1,5 @@
 package org.kindling.cli.member;
 
-import static org.kindling.cli.member.Club.succeeded;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,79 +8,73 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.CommandOutput;
+import org.kindling.cli.TestNetwork;
 import org.kindling.cli.option.CapsuleArgument;
-import org.kindling.client.wallet.WalletFile;
-import org.kindling.peer.shell.PeerOptions;
-import org.kindling.peer.shell.Production;
 import org.kindling.tracker.Patience;
 
 /** A validator key runs in a directory that does not know all of its signatures, and no other peer can tell them. */
 @Tag("processes")
 final class TakeOverIT {
+    private static final String KEY = "--validator ~/club/validator-1.wallet";
+
     @TempDir
     private Path directory;
 
     @Test
     void anAbandonedAttemptNeitherLetsItSignNorHindersTheNextOne() throws IOException {
-        try (Club club = new Club(directory)) {
-            club.stop("me");
+        try (TestNetwork club = club()) {
+            club.me().stop();
             copy(directory.resolve("me"), directory.resolve("copy"));
-            club.start("me", validator("me"));
-            club.awaitFinality("me");
-            club.awaitFinality("me");
-            succeeded(club.admin("invite", "create", "--save", club.path("later.invitation")));
-            club.stop("me");
+            club.me().start(KEY);
+            club.me().awaitNewFinalBlock();
+            club.me().awaitNewFinalBlock();
+            club.me().admin("invite create --save ~/later.invitation").ok();
+            club.me().stop();
 
-            club.start(
-                    "copy",
-                    validator("copy")
-                            .invitedBy(CapsuleArgument.read(club.path("later.invitation")))
-                            .takingOver());
-            club.stop("copy");
-            club.start("copy", validator("copy"));
+            club.peer("copy").start(KEY + " --join ~/later.invitation --take-over");
+            club.peer("copy").stop();
+            club.peer("copy").start(KEY);
             awaitAdviceToTakeOver(club, "copy");
-            club.stop("copy");
+            club.peer("copy").stop();
 
-            club.start("copy", validator("copy").takingOver());
-            club.awaitFinality("copy");
-            club.stop("copy");
-            club.start("copy", validator("copy"));
-            club.awaitFinality("copy");
+            club.peer("copy").start(KEY + " --take-over");
+            club.peer("copy").awaitNewFinalBlock();
+            club.peer("copy").stop();
+            club.peer("copy").start(KEY);
+            club.peer("copy").awaitNewFinalBlock();
         }
     }
 
     @Test
     void aDirectoryThatHasVotedWithAnotherKeyWaitsAlsoAfterARestart() throws IOException {
-        try (Club club = new Club(directory)) {
+        try (TestNetwork club = club()) {
             annaVotesAndRetires(club);
-            club.stop("me");
+            club.me().stop();
 
             for (int start = 0; start < 2; start++) {
-                club.start("Anna", validator("Anna"));
+                club.peer("Anna").start(KEY);
                 awaitAdviceToTakeOver(club, "Anna");
-                club.stop("Anna");
+                club.peer("Anna").stop();
             }
         }
     }
 
     @Test
     void soDoesOneThatWasOffWhenTheKeyWasAppointed() throws IOException {
-        try (Club club = new Club(directory)) {
+        try (TestNetwork club = club()) {
             annaVotesAndRetires(club);
-            succeeded(CommandOutput.by("wallet", "new", club.path("server.wallet")));
+            club.run("wallet new ~/server.wallet").ok();
             Files.copy(directory.resolve("server.wallet"), directory.resolve("spare.wallet"));
-            club.joinWithWallet("Host", club.path("server.wallet"));
+            club.joinWithWallet("Host", "server.wallet");
             club.awaitContact("Host", "synced");
-            succeeded(club.admin(
-                    "member", "promote", club.key("server.wallet"), "--role", "validator", "--wait", "final"));
-            succeeded(club.admin("member", "revoke", club.key("club/validator-1.wallet"), "--wait", "final"));
-            club.stop("Host");
-            succeeded(club.admin("invite", "create", "--save", club.path("later.invitation")));
+            club.play("""
+                    admin@me$ member promote %s --role validator --wait final
+                    admin@me$ member revoke %s --wait final
+                    """, club.key("server.wallet"), club.key("club/validator-1.wallet"));
+            club.peer("Host").stop();
+            club.me().admin("invite create --save ~/later.invitation").ok();
 
-            club.start(
-                    "Anna",
-                    validator("Anna", "spare.wallet").invitedBy(CapsuleArgument.read(club.path("later.invitation"))));
+            club.peer("Anna").start("--validator ~/spare.wallet --join ~/later.invitation");
 
             awaitAdviceToTakeOver(club, "Anna");
         }
@@ -90,74 +82,78 @@ final class TakeOverIT {
 
     @Test
     void aStartWithTheWrongKeyDoesNotHinderTheNextOne() throws IOException {
-        try (Club club = new Club(directory)) {
-            club.awaitFinality("me");
-            club.stop("me");
-            club.start("me", validator("me", "club/founder.wallet"));
-            club.stop("me");
+        try (TestNetwork club = club()) {
+            club.me().awaitNewFinalBlock();
+            club.me().stop();
+            club.me().start("--validator ~/club/founder.wallet");
+            club.me().stop();
 
-            club.start("me", validator("me"));
+            club.me().start(KEY);
 
-            club.awaitFinality("me");
+            club.me().awaitNewFinalBlock();
         }
     }
 
     @Test
     void twoRestoredValidatorsGoOnAlsoIfTheOneWithoutARecordTakesOverFirst() throws IOException {
-        try (Club club = new Club(directory)) {
-            club.stop("me");
-            club.start("me", validator("me"));
+        try (TestNetwork club = club()) {
+            club.me().stop();
+            club.me().start(KEY);
             club.join("Anna");
             club.awaitContact("Anna", "synced");
-            succeeded(club.admin("member", "promote", "Anna", "--role", "validator", "--wait", "final"));
-            succeeded(club.at("me", "backup", club.path("my-backup")));
-            succeeded(club.at("Anna", "backup", club.path("her-backup")));
-            club.awaitFinality("me");
-            club.awaitFinality("me");
-            club.stop("Anna");
-            club.stop("me");
+            club.play("""
+                    admin@me$ member promote Anna --role validator --wait final
+                    me$ backup ~/my-backup
+                    Anna$ backup ~/her-backup
+                    """);
+            club.me().awaitNewFinalBlock();
+            club.me().awaitNewFinalBlock();
+            club.peer("Anna").stop();
+            club.me().stop();
 
-            club.start("my-backup", validator("my-backup"));
-            club.start(
-                    "her-backup",
-                    PeerOptions.in(directory.resolve("her-backup")).takingOver());
-            long restored = club.read("my-backup", "/v1/head").path("height").asLong();
+            club.peer("my-backup").start(KEY);
+            club.peer("her-backup").start("--take-over");
+            long restored = club.peer("my-backup").height();
             Patience.until(
                     "Anna has voted for longer than a restored validator listens",
-                    () -> club.read("my-backup", "/v1/head").path("height").asLong() > restored + 20);
+                    () -> club.peer("my-backup").height() > restored + 20);
             awaitAdviceToTakeOver(club, "my-backup");
-            club.stop("my-backup");
-            club.start("my-backup", validator("my-backup").takingOver());
+            club.peer("my-backup").stop();
+            club.peer("my-backup").start(KEY + " --take-over");
 
-            club.awaitFinality("my-backup");
+            club.peer("my-backup").awaitNewFinalBlock();
         }
     }
 
-    private static void annaVotesAndRetires(Club club) throws IOException {
+    /** The founder's first start records no signatures beside the wallet. */
+    private TestNetwork club() throws IOException {
+        TestNetwork club = TestNetwork.found(directory, "club", "--profile private --slot 500ms");
+        club.me()
+                .start(club.me()
+                        .options()
+                        .of(club.spec())
+                        .invitedBy(CapsuleArgument.read(club.path("club/founders.capsule")))
+                        .validating(club.keyPair(club.validator(1))));
+        club.awaitRole("me", "member");
+        return club;
+    }
+
+    private static void annaVotesAndRetires(TestNetwork club) throws IOException {
         club.join("Anna");
         club.awaitContact("Anna", "synced");
-        succeeded(club.admin("member", "promote", "Anna", "--role", "validator", "--wait", "final"));
-        succeeded(club.admin("member", "promote", "Anna", "--role", "member", "--wait", "final"));
-        club.awaitFinality("Anna");
-        club.awaitFinality("Anna");
-        club.stop("Anna");
+        club.play("""
+                admin@me$ member promote Anna --role validator --wait final
+                admin@me$ member promote Anna --role member --wait final
+                """);
+        club.peer("Anna").awaitNewFinalBlock();
+        club.peer("Anna").awaitNewFinalBlock();
+        club.peer("Anna").stop();
     }
 
-    private static void awaitAdviceToTakeOver(Club club, String peer) throws IOException {
+    private static void awaitAdviceToTakeOver(TestNetwork club, String peer) throws IOException {
         Patience.until(
                 "status asks for --take-over",
-                () -> club.at(peer, "status").out().contains("--take-over"));
-    }
-
-    private PeerOptions validator(String name) {
-        return validator(name, "club/validator-1.wallet");
-    }
-
-    private PeerOptions validator(String name, String walletName) {
-        Path wallet = directory.resolve(walletName);
-        return PeerOptions.in(directory.resolve(name))
-                .validating(WalletFile.read(wallet))
-                .recordingSignaturesIn(Production.signerRecordOf(wallet));
+                () -> club.peer(peer).run("status").out().contains("--take-over"));
     }
 
     private static void copy(Path from, Path to) throws IOException {

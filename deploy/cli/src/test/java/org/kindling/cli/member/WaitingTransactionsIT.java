@@ -1,8 +1,6 @@
 package org.kindling.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.member.Club.json;
-import static org.kindling.cli.member.Club.succeeded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
 
 /** Records of a member without units that wait behind a missing nonce. */
 final class WaitingTransactionsIT {
@@ -19,36 +19,40 @@ final class WaitingTransactionsIT {
 
     @Test
     void aWaitingRecordIsExplainedReplacedAndCancelled() throws IOException {
-        try (Club club = new Club(directory)) {
+        try (TestNetwork club = Networks.club(directory)) {
             String wallet = club.path("club/admin-2.wallet");
             CommandOutput sent = send(club, wallet, "mistake");
-            String mistake = json(sent).path("id").asText();
-            assertThat(json(sent).path("missingNonce").asLong(-1)).isZero();
-            assertThat(club.at("me", "tx", mistake).out())
+            String mistake = sent.json().path("id").asText();
+            assertThat(sent.json().path("missingNonce").asLong(-1)).isZero();
+            assertThat(club.me().run("tx %s", mistake).out())
                     .contains("nonce 0, which is missing", "wallet cancel WALLET --nonce 0");
 
-            JsonNode corrected = json(send(club, wallet, "correction"));
+            JsonNode corrected = send(club, wallet, "correction").json();
             String correction = corrected.path("id").asText();
             assertThat(corrected.path("replaces").asText()).isEqualTo(mistake);
-            assertThat(club.at("me", "wallet", "cancel", club.path("club/founder.wallet"), correction)
+            assertThat(club.me()
+                            .run("wallet cancel ~/club/founder.wallet %s", correction)
                             .err())
                     .contains("only that wallet can cancel it");
 
-            String cancellation = succeeded(club.at("me", "wallet", "cancel", wallet, correction))
-                    .out()
-                    .strip();
-            succeeded(club.at("me", "wallet", "cancel", wallet, "--nonce", "0"));
-            succeeded(club.at("me", "tx", cancellation, "--wait", "final"));
+            String cancellation =
+                    club.me().run("wallet cancel %s %s", wallet, correction).text();
+            club.play("""
+                    me$ wallet cancel %s --nonce 0
+                    me$ tx %s --wait final
+                    """, wallet, cancellation);
 
-            assertThat(club.at("me", "wallet", "cancel", wallet, cancellation).err())
+            assertThat(club.me()
+                            .run("wallet cancel %s %s", wallet, cancellation)
+                            .err())
                     .contains("cannot be cancelled");
-            assertThat(club.at("me", "tx", mistake).out()).contains("dropped: it was replaced");
-            assertThat(club.at("me", "tx", correction).out()).contains("dropped: it was replaced");
+            assertThat(club.me().run("tx %s", mistake).out()).contains("dropped: it was replaced");
+            assertThat(club.me().run("tx %s", correction).out()).contains("dropped: it was replaced");
         }
     }
 
-    private CommandOutput send(Club club, String wallet, String text) throws IOException {
+    private CommandOutput send(TestNetwork club, String wallet, String text) throws IOException {
         Path record = Files.writeString(directory.resolve(text + ".txt"), text);
-        return club.at("me", "wallet", "send", wallet, "--record", record.toString(), "--nonce", "1", "--json");
+        return club.me().run("wallet send %s --record %s --nonce 1 --json", wallet, record);
     }
 }

@@ -1,9 +1,7 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.ClubFixture.succeed;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,15 +48,13 @@ final class ShopIT {
 
     @Test
     void booksEveryPaymentOnceAcrossThreeKillsAndTheLossOfItsPeer() throws Exception {
-        try (WalletClub club = new WalletClub(directory, "127.0.0.1")) {
-            club.found();
-            String words = new ObjectMapper()
-                    .readTree(succeed("wallet", "new", club.path("shop.wallet"), "--words", "--json")
-                            .out())
+        try (TestNetwork club = Networks.forWalletsAsProcesses(directory, "127.0.0.1")) {
+            String words = club.run("wallet new ~/shop.wallet --words --json")
+                    .json()
                     .path("words")
                     .asText();
             Wallet wallet = Wallet.open(directory.resolve("shop.wallet"));
-            String link = club.invitation("Shop", "member");
+            String link = Treasurer.invitation(club, "Shop", "member");
             VerifiedClient.connect(WalletLink.parse(link), wallet).join();
             install();
             List<String> paid = new ArrayList<>();
@@ -72,7 +68,7 @@ final class ShopIT {
                     killShop();
                     shop = start(words, link);
                 } else if (round == 3) {
-                    club.kill("second");
+                    club.peer("second").kill();
                 }
             }
 
@@ -100,7 +96,7 @@ final class ShopIT {
         return node.start();
     }
 
-    private static void pay(WalletClub club, Address to, List<String> paid) throws IOException {
+    private static void pay(TestNetwork club, Address to, List<String> paid) throws IOException {
         PeerClient peer = PeerClient.of(Path.of(club.path("me")));
         Wallet founder = Wallet.open(Path.of(club.founder()));
         for (int batch = 0; batch < PAYMENTS_PER_ROUND / 50; batch++) {

@@ -25,15 +25,14 @@ final class WalletBrowsersIT {
     private static Path directory;
 
     @AutoClose
-    private static WalletClub club;
+    private static TestNetwork club;
 
     @AutoClose
     private DrivenBrowser browser;
 
     @BeforeAll
     static void found() throws Exception {
-        club = new WalletClub(directory, LoopbackProxy.HOST);
-        club.found();
+        club = Networks.forWalletsAsProcesses(directory, LoopbackProxy.HOST);
     }
 
     @ParameterizedTest
@@ -43,15 +42,15 @@ final class WalletBrowsersIT {
         browser = new DrivenBrowser(Files.createDirectory(directory.resolve(engine.name())));
         browser.start(engine);
 
-        String words = join(club.invitation(name, "member"));
+        String words = join(Treasurer.invitation(club, name, "member"));
         assertThat(browser.evaluate("isSecureContext").asBoolean()).isFalse();
-        club.pay(name + "=€100", "start");
+        Treasurer.pay(club, name + "=€100", "start");
         awaitBalance("100.00");
         pay("25.-", "bill-before");
         awaitBalance("75.00");
 
         // Another origin has an empty storage.
-        browser.navigate(club.at("me", "wallet", "link").replace(LoopbackProxy.HOST, "127.0.0.1"));
+        browser.navigate(club.me().run("wallet link").text().replace(LoopbackProxy.HOST, "127.0.0.1"));
         assertThat(browser.evaluate("isSecureContext").asBoolean()).isTrue();
         tap("I already have 24 words");
         browser.type(field("Your 24 words"), words);
@@ -62,8 +61,8 @@ final class WalletBrowsersIT {
 
         awaitBalance("74.50");
         // The validator's history has everything that is final before this payment.
-        club.pay(name + "=1", "last");
-        assertThat(club.bills(name)).containsExactly("bill-after", "bill-before");
+        Treasurer.pay(club, name + "=1", "last");
+        assertThat(Treasurer.bills(club, name)).containsExactly("bill-after", "bill-before");
     }
 
     private String join(String link) throws IOException {

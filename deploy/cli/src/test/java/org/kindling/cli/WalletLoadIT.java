@@ -1,7 +1,6 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
@@ -62,12 +61,11 @@ final class WalletLoadIT {
     private final BrowserPage browser = new BrowserPage();
 
     @AutoClose
-    private WalletClub club;
+    private TestNetwork club;
 
     @Test
     void eachPaymentIsMadeOnceDespiteIncomingPaymentsReloadsAndAKilledPeer() throws Exception {
-        club = new WalletClub(directory, "127.0.0.1");
-        club.found();
+        club = Networks.forWalletsAsProcesses(directory, "127.0.0.1");
         List<Phone> pages = tabsAndSecondDevice();
         Address anna = addressOf(pages.get(0).words());
         PeerClient validator = PeerClient.of(Path.of(club.path("me")));
@@ -88,10 +86,12 @@ final class WalletLoadIT {
                 phone.page.evaluate(START_PAYING, bills);
                 confirmed.addAll(bills);
             }
-            club.at("me", "wallet", "send", club.founder(), "--to", "Anna=0.02", "--reference", "refund");
+            club.me()
+                    .run("wallet send %s --to Anna=0.02 --reference refund", club.founder())
+                    .ok();
             if (round == rounds / 3) {
-                club.kill("second");
-                club.start("second");
+                club.peer("second").kill();
+                club.peer("second").spawn();
             }
             pages.forEach(phone -> phone.page.evaluate("window.paying"));
             awaitPayments(validator, anna, before);
@@ -103,8 +103,8 @@ final class WalletLoadIT {
             Patience.until("nothing is on its way", () -> unsettled.count() == 0);
         }
         // The validator's history has everything that is final before this payment.
-        club.pay("Anna=1", "last");
-        assertThat(club.bills("Anna")).hasSize(PAYMENTS).containsExactlyInAnyOrderElementsOf(confirmed);
+        Treasurer.pay(club, "Anna=1", "last");
+        assertThat(Treasurer.bills(club, "Anna")).hasSize(PAYMENTS).containsExactlyInAnyOrderElementsOf(confirmed);
         String balance = validator.network().amounts().text(10_100 + 2L * rounds - PAYMENTS);
         pages.forEach(phone -> phone.hasBalance(balance));
         assertThat(browser.complaints()).isEmpty();
@@ -121,16 +121,16 @@ final class WalletLoadIT {
     }
 
     private List<Phone> tabsAndSecondDevice() {
-        Phone first = new Phone(browser.phone(ColorScheme.LIGHT)).join(club.invitation("Anna", "member"));
-        club.pay("Anna=100", "start");
+        Phone first = new Phone(browser.phone(ColorScheme.LIGHT)).join(Treasurer.invitation(club, "Anna", "member"));
+        Treasurer.pay(club, "Anna=100", "start");
         List<Phone> pages = new ArrayList<>(List.of(first));
         while (pages.size() < TABS) {
             Phone tab = new Phone(first.page.context().newPage());
-            tab.page.navigate(club.url("second"));
+            tab.page.navigate(club.peer("second").url());
             pages.add(tab);
         }
         Phone device = new Phone(browser.phone(ColorScheme.LIGHT));
-        device.page.navigate(club.at("me", "wallet", "link"));
+        device.page.navigate(club.me().run("wallet link").text());
         pages.add(device.restore(first.words()));
         pages.forEach(phone -> phone.hasBalance("100.00 EUR"));
         return pages;
@@ -138,7 +138,7 @@ final class WalletLoadIT {
 
     private Address addressOf(String words) throws Exception {
         Files.writeString(directory.resolve("words.txt"), words);
-        succeed("wallet", "restore", club.path("anna.wallet"), "--words-file", club.path("words.txt"));
+        club.run("wallet restore ~/anna.wallet --words-file ~/words.txt").ok();
         return Wallet.open(directory.resolve("anna.wallet")).address();
     }
 }

@@ -37,7 +37,7 @@ final class WalletMovingIT {
     private final BrowserPage browser = new BrowserPage();
 
     @AutoClose
-    private WalletClub club;
+    private TestNetwork club;
 
     @AfterEach
     void noScriptHasFailed() {
@@ -47,7 +47,7 @@ final class WalletMovingIT {
     @Test
     void aCodeMovesAWalletWithItsWaitingPaymentsWhichAreMadeOnceByAllCopies() throws Exception {
         found("club.test");
-        Phone old = withMoney(phone().join(club.invitation("Anna", "member")));
+        Phone old = withMoney(phone().join(Treasurer.invitation(club, "Anna", "member")));
         AtomicBoolean isCut = new AtomicBoolean();
         old.page.route("**/v1/**", route -> {
             if (route.request().url().endsWith("/v1/txs") && !isCut.getAndSet(true)) {
@@ -81,17 +81,18 @@ final class WalletMovingIT {
             copy.page.waitForFunction("() => document.querySelectorAll('li').length === 5"
                     + " && document.querySelectorAll('li button.plain').length === 5");
         }
-        assertThat(club.bills("Anna")).containsExactly("bill-later", "bill-not-signed", "bill-without-answer");
+        assertThat(Treasurer.bills(club, "Anna"))
+                .containsExactly("bill-later", "bill-not-signed", "bill-without-answer");
     }
 
     @Test
     void theWordsAloneRestoreAWalletAtAnotherUrlOfTheClubAndAStrangerLearnsNothing() throws Exception {
-        found("club.test");
-        String spent = club.invitation("Anna", "member");
+        club = Networks.forWalletsAsProcesses(directory, "club.test");
+        String spent = Treasurer.invitation(club, "Anna", "member");
         Phone anna = withMoney(phone().join(spent));
-        club.kill("second");
+        club.peer("second").kill();
         Phone next = phone();
-        next.page.navigate(club.url("me"));
+        next.page.navigate(club.me().url());
 
         next.restore(WORDS_OF_A_STRANGER).sees("belong to no member of this club");
         assertThat(next.text()).doesNotContain("chess-club").contains("Type them only if club.test:");
@@ -103,25 +104,19 @@ final class WalletMovingIT {
         next.isFinal("bill-restored");
 
         Path words = Files.writeString(directory.resolve("anna.words"), anna.words());
-        ClubFixture.succeed("wallet", "restore", club.path("old.wallet"), "--words-file", words.toString());
+        club.run("wallet restore ~/old.wallet --words-file %s", words).ok();
         Files.writeString(words, WORDS_OF_A_STRANGER);
-        ClubFixture.succeed("wallet", "restore", club.path("new.wallet"), "--words-file", words.toString());
-        club.at(
-                "me",
-                "wallet",
-                "set-keys",
-                club.path("old.wallet"),
-                "--signer",
-                club.path("new.wallet"),
-                "--wait",
-                "final");
+        club.run("wallet restore ~/new.wallet --words-file %s", words).ok();
+        club.me()
+                .run("wallet set-keys ~/old.wallet --signer ~/new.wallet --wait final")
+                .ok();
         Phone changed = phone();
-        changed.page.navigate(club.url("me"));
+        changed.page.navigate(club.me().url());
         changed.restore(WORDS_OF_A_STRANGER).hasBalance("99.00 EUR");
         pay(changed, "bill-with-new-words");
         changed.isFinal("bill-with-new-words");
 
-        String ofCarl = club.admin("me", "invite", "create", "--phone", "--name", "Carl");
+        String ofCarl = club.me().admin("invite create --phone --name Carl").text();
         Phone invited = phone();
         invited.page.navigate(ofCarl);
         invited.restore(WORDS_OF_A_STRANGER).tap("Open that account");
@@ -131,10 +126,10 @@ final class WalletMovingIT {
         invited.tap("Open that account");
         pay(invited, "bill-after-an-invitation");
         invited.isFinal("bill-after-an-invitation");
-        assertThat(club.at("me", "member", "list")).doesNotContain("Carl");
+        assertThat(club.me().run("member list").text()).doesNotContain("Carl");
 
         invited.page.navigate("about:blank");
-        invited.page.navigate(spent.replace(club.url("second"), club.url("me")));
+        invited.page.navigate(spent.replace(club.peer("second").url(), club.me().url()));
         invited.tap("Join as a new member");
         invited.page.getByRole(AriaRole.ALERT).waitFor();
         invited.tap("Open that account");
@@ -150,7 +145,7 @@ final class WalletMovingIT {
     @Test
     void aNewWalletIsMadeAtTheNameOfItsPeerIfThePhoneReachesItAndNotUnwarnedInsideAnApp() throws Exception {
         found(BrowserPage.LOCAL_NAME);
-        String name = club.url("second");
+        String name = club.peer("second").url();
         String address = name.replace(BrowserPage.LOCAL_NAME, "127.0.0.1");
 
         Phone anna = phone().join(linkOf("Anna", address, name));
@@ -158,7 +153,7 @@ final class WalletMovingIT {
 
         assertThat(anna.page.url()).isEqualTo(name + "/");
         assertThat(ben.page.url()).isEqualTo(address + "/");
-        String link = club.invitation("Clara", "member");
+        String link = Treasurer.invitation(club, "Clara", "member");
         String iphone = "Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148";
         String android = "Mozilla/5.0 (Linux; Android 14; Pixel 8%s) Chrome/126.0.0.0 Mobile Safari/537.36";
         assertThat(List.of(iphone, android.formatted("; wv")))
@@ -169,24 +164,24 @@ final class WalletMovingIT {
 
     @Test
     void aPaymentSaysThatItWaitsForTheValidatorAndThePageOpensWithoutItsSilentHost() throws Exception {
-        found("127.0.0.1");
-        Phone anna = withMoney(phone().join(club.invitation("Anna", "member")));
+        club = Networks.forWalletsAsProcesses(directory, "127.0.0.1");
+        Phone anna = withMoney(phone().join(Treasurer.invitation(club, "Anna", "member")));
         anna.page.evaluate("navigator.serviceWorker.ready.then(() => true)");
 
-        club.kill("me");
+        club.me().kill();
         pay(anna, "bill-on-the-bus");
         anna.line("bill-on-the-bus")
                 .getByText(Pattern.compile("^Waits until the club’s computer is on$"))
                 .waitFor();
         anna.inspect("waits");
-        club.start("me", "--network", "club", "--validator", "club/validator-1.wallet");
+        club.me().spawn(club.asFounder());
         anna.isFinal("bill-on-the-bus");
         anna.hasBalance("99.00 EUR");
 
         anna.page.navigate("about:blank");
-        club.kill("second");
+        club.peer("second").kill();
         Set<String> asked = ConcurrentHashMap.newKeySet();
-        URI host = URI.create(club.url("second"));
+        URI host = URI.create(club.peer("second").url());
         HttpServer silent = HttpServer.create(new InetSocketAddress(host.getHost(), host.getPort()), 0);
         silent.createContext("/", exchange -> asked.add(exchange.getRequestURI().getPath()));
         silent.start();
@@ -212,21 +207,21 @@ final class WalletMovingIT {
 
     /** An invitation as a peer in a local network makes it. */
     private String linkOf(String member, String address, String name) throws Exception {
-        WalletLink link = WalletLink.parse(club.invitation(member, "member"));
+        WalletLink link = WalletLink.parse(Treasurer.invitation(club, member, "member"));
         List<WalletUrl> peers = List.of(new WalletUrl(address), new WalletUrl(name));
         return new WalletLink(link.fingerprint(), peers, link.slot(), link.electorate(), link.invitation()).text();
     }
 
     private Phone takeOver(String code) {
         Phone phone = phone();
-        phone.page.navigate(club.url("me"));
+        phone.page.navigate(club.me().url());
         phone.field("Or paste").fill(code);
         phone.tap("Continue");
         return phone;
     }
 
     private Phone withMoney(Phone anna) {
-        club.pay("Anna=100", "start");
+        Treasurer.pay(club, "Anna=100", "start");
         anna.hasBalance("100.00 EUR");
         return anna;
     }
@@ -238,8 +233,7 @@ final class WalletMovingIT {
     }
 
     private void found(String host) throws Exception {
-        club = new WalletClub(directory, host);
-        club.found();
+        club = Networks.forWallets(directory, host);
     }
 
     private Phone phone() {

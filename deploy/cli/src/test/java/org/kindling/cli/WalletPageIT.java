@@ -1,7 +1,6 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Download;
@@ -61,7 +60,7 @@ final class WalletPageIT {
     private final BrowserPage browser = new BrowserPage();
 
     @AutoClose
-    private WalletClub club;
+    private TestNetwork club;
 
     @AfterEach
     void noScriptHasFailed() {
@@ -70,10 +69,10 @@ final class WalletPageIT {
 
     @Test
     void overPlainHttpAMemberJoinsPaysAndPaysAgainWhenItsPeerIsKilledAndWhenItIsOffline() throws Exception {
-        found("club.test");
-        Phone anna = phone(ColorScheme.LIGHT).join(club.invitation("Anna", "member"));
+        club = Networks.forWalletsAsProcesses(directory, "club.test");
+        Phone anna = phone(ColorScheme.LIGHT).join(Treasurer.invitation(club, "Anna", "member"));
         assertThat(anna.page.evaluate("typeof crypto.subtle + location.hash")).isEqualTo("undefined");
-        club.pay("Anna=100", "Prize of the winter cup");
+        Treasurer.pay(club, "Anna=100", "Prize of the winter cup");
         anna.hasBalance("100.00 EUR");
 
         anna.preparePayment("Treasurer", "25,50", "Fee 2027");
@@ -82,7 +81,7 @@ final class WalletPageIT {
         anna.isFinal("Fee 2027");
         assertThat(anna.taps()).isLessThanOrEqualTo(6);
 
-        club.kill("second");
+        club.peer("second").kill();
         anna.preparePayment("Treasurer", "4", "Coffee");
         anna.tap("Pay 4.00 EUR");
         anna.isFinal("Coffee");
@@ -100,17 +99,17 @@ final class WalletPageIT {
                 .isEqualTo(top);
         anna.page.context().setOffline(false);
         anna.isFinal(MARKUP);
-        assertThat(club.at("me", "wallet", "balance", "Anna")).isEqualTo("70.00 EUR");
+        assertThat(club.me().run("wallet balance Anna").text()).isEqualTo("70.00 EUR");
 
         Files.writeString(directory.resolve("words.txt"), anna.words());
-        succeed("wallet", "restore", club.path("anna.wallet"), "--words-file", club.path("words.txt"));
-        assertThat(club.at("me", "wallet", "balance", club.path("anna.wallet"))).isEqualTo("70.00 EUR");
+        club.run("wallet restore ~/anna.wallet --words-file ~/words.txt").ok();
+        assertThat(club.me().run("wallet balance ~/anna.wallet").text()).isEqualTo("70.00 EUR");
     }
 
     @Test
     void aPageThatLosesAFileLoadsAgainOnceAndThenAsks() throws Exception {
         found("club.test");
-        String link = club.invitation("Anna", "member");
+        String link = Treasurer.invitation(club, "Anna", "member");
         Phone anna = phone(ColorScheme.LIGHT);
         AtomicInteger lost = new AtomicInteger();
         anna.page.route("**/kindling/proofs.js", route -> {
@@ -135,7 +134,7 @@ final class WalletPageIT {
         anna.page.addInitScript("""
                 delete AbortSignal.timeout; delete Array.prototype.at; delete Array.prototype.findLast;
                 delete window.BroadcastChannel; delete window.structuredClone; delete Object.hasOwn;""");
-        anna.join(club.invitation("Anna", "member"));
+        anna.join(Treasurer.invitation(club, "Anna", "member"));
 
         anna.page.addInitScript("delete Response.prototype.arrayBuffer");
         anna.page.reload();
@@ -155,7 +154,7 @@ final class WalletPageIT {
                         .setContentType("text/javascript")
                         .setBody("syntax of a later year")));
 
-        anna.page.navigate(club.url("me"));
+        anna.page.navigate(club.me().url());
 
         anna.sees("too old");
     }
@@ -163,7 +162,7 @@ final class WalletPageIT {
     @Test
     void aLinkStaysInTheAddressUntilItIsUsed() throws Exception {
         found("club.test");
-        String link = club.invitation("Anna", "member");
+        String link = Treasurer.invitation(club, "Anna", "member");
         Phone anna = phone(ColorScheme.LIGHT);
         anna.page.navigate(link);
         anna.tap("I already have 24 words");
@@ -171,7 +170,7 @@ final class WalletPageIT {
         anna.page.navigate("about:blank");
         anna.join(link);
         assertThat(anna.page.url()).doesNotContain("#");
-        club.pay("Anna=10", "start");
+        Treasurer.pay(club, "Anna=10", "start");
         anna.hasBalance("10.00 EUR");
         anna.tap("Receive");
         String request = anna.field("Request for any").inputValue() + "&units=300&for=Cake";
@@ -195,13 +194,13 @@ final class WalletPageIT {
     @Test
     void noLieOfAPeerIsShownAsVerified() throws Exception {
         found("club.test");
-        Phone anna = phone(ColorScheme.LIGHT).join(club.invitation("Anna", "member"));
+        Phone anna = phone(ColorScheme.LIGHT).join(Treasurer.invitation(club, "Anna", "member"));
         Map<String, byte[]> earlier = new HashMap<>();
         intercept(anna, "**", (accounts, bytes) -> earlier.computeIfAbsent(withoutTime(accounts), first -> bytes));
         anna.page.reload();
         anna.sees("Verified");
         anna.page.unrouteAll();
-        club.pay("Anna=7", "true payment");
+        Treasurer.pay(club, "Anna=7", "true payment");
         anna.isFinal("true payment");
         anna.hasBalance("7.00 EUR");
 
@@ -218,7 +217,7 @@ final class WalletPageIT {
                     .doesNotContain("Verified");
             anna.page.unrouteAll();
 
-            intercept(anna, club.url("second"), lie);
+            intercept(anna, club.peer("second").url(), lie);
             anna.page.reload();
             anna.sees("Verified");
             assertThat(anna.page.locator(".amount").textContent()).isEqualTo("7.00 EUR");
@@ -226,7 +225,7 @@ final class WalletPageIT {
         }
 
         intercept(anna, "**", (accounts, bytes) -> changed(bytes, Lies::payments));
-        club.pay("Anna=1", "altered payment");
+        Treasurer.pay(club, "Anna=1", "altered payment");
         anna.page.reload();
         anna.sees("damaged or forged");
         assertThat(anna.line("altered payment").count()).isZero();
@@ -241,8 +240,8 @@ final class WalletPageIT {
 
     @Test
     void aTreasurerInvitesRenamesExportsAndRemovesAndIsRefusedAsByTheCommands() throws Exception {
-        found("127.0.0.1");
-        Phone admin = phone(ColorScheme.DARK).join(club.invitation("Clara", "admin"));
+        club = Networks.forWalletsAsProcesses(directory, "127.0.0.1");
+        Phone admin = phone(ColorScheme.DARK).join(Treasurer.invitation(club, "Clara", "admin"));
         admin.tap("More", "Treasurer", "Invite");
         admin.field("Name").fill(MARKUP);
         admin.tap("Create the invitation");
@@ -259,7 +258,7 @@ final class WalletPageIT {
         admin.field("Name").fill("=1+1");
         admin.tap("Rename");
         admin.isFinal("Named a member =1+1");
-        club.pay("=1+1=12", "welcome");
+        Treasurer.pay(club, "=1+1=12", "welcome");
         admin.tap("More", "Treasurer");
         admin.line("=1+1").getByText("12.00 EUR").waitFor();
         admin.inspect("treasurer");
@@ -278,7 +277,7 @@ final class WalletPageIT {
         ben.page.reload();
         ben.sees("belongs to no present member");
 
-        club.kill("second");
+        club.peer("second").kill();
         admin.page.reload();
         admin.sees("Verified");
     }
@@ -286,10 +285,10 @@ final class WalletPageIT {
     @Test
     void membersRequestAPaymentNotariseCosignAndStopARecovery() throws Exception {
         found("127.0.0.1");
-        Phone anna = phone(ColorScheme.DARK).join(club.invitation("Anna", "member"));
-        String link = club.invitation("Ben", "member");
+        Phone anna = phone(ColorScheme.DARK).join(Treasurer.invitation(club, "Anna", "member"));
+        String link = Treasurer.invitation(club, "Ben", "member");
         Phone ben = phone(ColorScheme.LIGHT).join(link);
-        club.pay("Ben=10", "start");
+        Treasurer.pay(club, "Ben=10", "start");
         ben.hasBalance("10.00 EUR");
 
         anna.tap("Receive");
@@ -311,9 +310,9 @@ final class WalletPageIT {
         anna.line("Notarised").getByRole(AriaRole.BUTTON).tap();
         Path proof = anna.page.waitForDownload(() -> anna.tap("Save a proof")).path();
         String fingerprint = WalletLink.parse(link).fingerprint().hex();
-        succeed("verify", proof.toString(), minutes.toString(), "--fingerprint", fingerprint);
+        club.run("verify %s %s --fingerprint %s", proof, minutes, fingerprint).ok();
         Phone outsider = phone(ColorScheme.LIGHT);
-        outsider.page.navigate(club.url("me"));
+        outsider.page.navigate(club.me().url());
         outsider.tap("Check a proof");
         outsider.field("Proof").setInputFiles(proof);
         outsider.field("The notarised file").setInputFiles(minutes);
@@ -324,7 +323,9 @@ final class WalletPageIT {
 
         ben.tap("More", "If you lose your words", "Save");
         ben.isFinal("Set the keys");
-        club.admin("me", "member", "recover", "Ben", "--signer", club.founder(), "--wait", "final");
+        club.me()
+                .admin("member recover Ben --signer %s --wait final", club.founder())
+                .ok();
         ben.sees("giving this account to a new key");
         ben.inspect("recovery");
         ben.tap("I did not ask for that: stop it");
@@ -333,47 +334,36 @@ final class WalletPageIT {
                 .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
 
         ben.tap("More", "Another account");
-        club.at(
-                "me",
-                "wallet",
-                "set-keys",
-                club.founder(),
-                "--signer",
-                club.founder(),
-                "--signer",
-                ben.field("Your key").inputValue(),
-                "--needed",
-                "2",
-                "--wait",
-                "final");
+        club.me()
+                .run(
+                        "wallet set-keys %s --signer %s --signer %s --needed 2 --wait final",
+                        club.founder(), club.founder(), ben.field("Your key").inputValue())
+                .ok();
         ben.field("Name or address").fill("Treasurer");
         ben.tap("Open");
         ben.sees("Verified");
         ben.preparePayment("Anna", "1", "begun on the phone");
         ben.tap("Pay 1.00 EUR");
-        club.at(
-                "me",
-                "wallet",
-                "cosign",
-                club.founder(),
-                ben.field("Request to sign").inputValue(),
-                "--wait",
-                "final");
+        club.me()
+                .run(
+                        "wallet cosign %s %s --wait final",
+                        club.founder(), ben.field("Request to sign").inputValue())
+                .ok();
         ben.tap("Done", "More", "Co-sign");
         ben.field("The text")
-                .fill(club.at(
-                        "me", "wallet", "send", club.founder(), "--to", "Anna=2", "--reference", "begun by command"));
+                .fill(club.me()
+                        .run("wallet send %s --to Anna=2 --reference 'begun by command'", club.founder())
+                        .text());
         ben.tap("Review", "Sign");
         ben.isFinal("begun by command");
 
         Phone restored = phone(ColorScheme.LIGHT);
-        restored.page.navigate(club.at("me", "wallet", "link"));
+        restored.page.navigate(club.me().run("wallet link").text());
         restored.restore(anna.words()).hasBalance("6.00 EUR");
     }
 
     private void found(String host) throws Exception {
-        club = new WalletClub(directory, host);
-        club.found();
+        club = Networks.forWallets(directory, host);
     }
 
     private Phone phone(ColorScheme scheme) {

@@ -36,7 +36,7 @@ final class WalletReadingIT {
     private final BrowserPage browser = new BrowserPage();
 
     @AutoClose
-    private WalletClub club;
+    private TestNetwork club;
 
     @AfterEach
     void noScriptHasFailed() {
@@ -46,10 +46,12 @@ final class WalletReadingIT {
     @Test
     void membersFindAndPayEachOtherByNameAndSeeNoAddress() throws Exception {
         found("club.test");
-        Phone anna = phone().join(club.invitation("Anna Berger", "member"));
-        Phone zoe = new Phone(browser.phone(ColorScheme.DARK)).join(club.invitation("Zoë Martin", "member"));
-        club.admin("me", "member", "rename", club.founder(), "Chess club", "--wait", "final");
-        club.pay("Anna Berger=120", "Prize of the winter cup");
+        Phone anna = phone().join(Treasurer.invitation(club, "Anna Berger", "member"));
+        Phone zoe = new Phone(browser.phone(ColorScheme.DARK)).join(Treasurer.invitation(club, "Zoë Martin", "member"));
+        club.me()
+                .admin("member rename %s 'Chess club' --wait final", club.founder())
+                .ok();
+        Treasurer.pay(club, "Anna Berger=120", "Prize of the winter cup");
         anna.hasBalance("120.00 EUR");
         anna.preparePayment("Chess club", "48", "Dues 2027");
         assertThat(anna.text()).contains("Chess club").doesNotContain("kd1");
@@ -62,9 +64,7 @@ final class WalletReadingIT {
         anna.field("To").fill("mart ZOE");
         assertThat(anna.page.locator(".chips button").allTextContents()).containsExactly("Zoë Martin");
         anna.field("To")
-                .fill(ClubFixture.succeed("wallet", "address", club.path("club/validator-1.wallet"))
-                        .out()
-                        .strip());
+                .fill(club.run("wallet address ~/chess-club/validator-1.wallet").text());
         anna.field("Amount").fill("1");
         anna.tap("Review");
         anna.sees("This is a machine of the club");
@@ -73,7 +73,7 @@ final class WalletReadingIT {
         zoe.field("Amount").fill("7.5");
         zoe.field("Reference").fill("Train to the match");
         zoe.tap("Ask for this amount");
-        club.pay("Zoë Martin=1", "Train to the match");
+        Treasurer.pay(club, "Zoë Martin=1", "Train to the match");
         zoe.sees("Received, but not what you asked for");
         zoe.tap("Ask for this amount");
         anna.page.navigate(zoe.field("Request for 7.50").inputValue());
@@ -96,9 +96,9 @@ final class WalletReadingIT {
         german.sees("Wartet auf eine Verbindung");
         german.inspect("club-offline");
 
-        club.admin("me", "member", "revoke", "Zoë Martin", "--wait", "final");
+        club.me().admin("member revoke 'Zoë Martin' --wait final").ok();
         Phone restored = phone();
-        restored.page.navigate(club.url("me"));
+        restored.page.navigate(club.me().url());
         restored.restore(anna.words()).isFinal("To Zoë Martin (former member)");
         restored.line("Dues 2027").getByText("Final").tap();
         restored.sees("Save a proof");
@@ -108,8 +108,8 @@ final class WalletReadingIT {
     @Test
     void inEachLanguageNothingBreaksApartAtTwiceTheSizeOfText() throws Exception {
         found("club.test");
-        Phone anna = phone().join(club.invitation("Anna", "admin"));
-        club.pay("Anna=12345.50", "Sommerfest");
+        Phone anna = phone().join(Treasurer.invitation(club, "Anna", "admin"));
+        Treasurer.pay(club, "Anna=12345.50", "Sommerfest");
         Map<String, String> balances = Map.of(
                 "en-US",
                 "12,345.50 EUR",
@@ -158,7 +158,7 @@ final class WalletReadingIT {
 
     private Phone phoneIn(String locale, String words, boolean isLarge) {
         Phone phone = new Phone(browser.phone(new Browser.NewContextOptions().setLocale(locale)));
-        phone.page.navigate(club.url("me"));
+        phone.page.navigate(club.me().url());
         phone.sees(text(phone, "begin"));
         if (isLarge) {
             phone.page.evaluate("document.documentElement.style.fontSize = '200%'");
@@ -194,8 +194,7 @@ final class WalletReadingIT {
     }
 
     private void found(String host) throws Exception {
-        club = new WalletClub(directory, host);
-        club.found();
+        club = Networks.forWallets(directory, host);
     }
 
     private Phone phone() {

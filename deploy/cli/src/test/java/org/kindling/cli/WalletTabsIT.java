@@ -1,7 +1,6 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -42,7 +41,7 @@ final class WalletTabsIT {
     private final BrowserPage browser = new BrowserPage();
 
     @AutoClose
-    private WalletClub club;
+    private TestNetwork club;
 
     private final List<String> failures = new ArrayList<>();
     private Phone anna;
@@ -50,8 +49,7 @@ final class WalletTabsIT {
 
     @BeforeEach
     void found() throws Exception {
-        club = new WalletClub(directory, "club.test");
-        club.found();
+        club = Networks.forWallets(directory, "club.test");
         anna = new Phone(browser.phone(ColorScheme.LIGHT));
         context = anna.page.context();
         context.onWebError(failure -> failures.add(failure.error()));
@@ -96,7 +94,7 @@ final class WalletTabsIT {
         anna.hasBalance("98.00 EUR");
         // That is how the released page stops.
         failures.removeIf(failure -> failure.contains("removed from this browser"));
-        assertThat(club.bills("Anna")).containsExactly("bill-not-signed", "bill-without-answer");
+        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-not-signed", "bill-without-answer");
         assertThat(localStorage(anna)).doesNotContain(anna.words());
         anna.tap("More", "Show my 24 words");
         assertThat(String.join(" ", anna.page.locator(".words li").allTextContents()))
@@ -112,7 +110,7 @@ final class WalletTabsIT {
         Object early = anna.page.evaluate("({...localStorage})");
         pay(anna, "bill-late");
         Object late = anna.page.evaluate("({...localStorage})");
-        anna.page.navigate(club.url("second") + "/wallet.css");
+        anna.page.navigate(club.peer("second").url() + "/wallet.css");
         anna.page.evaluate("items => { Object.assign(localStorage, items); }", early);
         Phone updated = tab();
         updated.isFinal("bill-early");
@@ -122,7 +120,7 @@ final class WalletTabsIT {
 
         updated.isFinal("bill-late");
         updated.hasBalance("98.00 EUR");
-        assertThat(club.bills("Anna")).containsExactly("bill-early", "bill-late");
+        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-early", "bill-late");
     }
 
     @Test
@@ -145,13 +143,13 @@ final class WalletTabsIT {
         tabs.forEach(tab -> tab.tap("Pay 1.00 EUR"));
 
         tabs.forEach(tab -> tab.hasBalance("93.00 EUR"));
-        assertThat(club.bills("Anna")).hasSize(TABS).doesNotHaveDuplicates();
+        assertThat(Treasurer.bills(club, "Anna")).hasSize(TABS).doesNotHaveDuplicates();
         context.waitForCondition(() -> streams.size() == 1);
         tabs.forEach(tab -> setHidden(tab, true));
         context.waitForCondition(streams::isEmpty);
         setHidden(anna, false);
         context.waitForCondition(() -> streams.size() == 1);
-        club.pay("Anna=7", "refund");
+        Treasurer.pay(club, "Anna=7", "refund");
         anna.isFinal("refund");
     }
 
@@ -159,23 +157,24 @@ final class WalletTabsIT {
     void aPaymentThatLostItsPlaceToAnotherDeviceIsSentAgainByItself() throws Exception {
         joinWithMoney();
         Files.writeString(directory.resolve("words.txt"), anna.words());
-        succeed("wallet", "restore", club.path("anna.wallet"), "--words-file", club.path("words.txt"));
+        club.run("wallet restore ~/anna.wallet --words-file ~/words.txt").ok();
         anna.page.route("**/v1/txs", Route::abort);
         pay(anna, "bill-of-phone");
         anna.sees("is on and can be reached");
 
-        String wallet = club.path("anna.wallet");
-        club.at("me", "wallet", "send", wallet, "--to", "Treasurer=2", "--reference", "bill-of-pc", "--wait", "final");
+        club.me()
+                .run("wallet send ~/anna.wallet --to Treasurer=2 --reference bill-of-pc --wait final")
+                .ok();
         anna.page.unrouteAll();
 
         anna.isFinal("bill-of-phone");
-        assertThat(club.bills("Anna")).containsExactly("bill-of-pc", "bill-of-phone");
+        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-of-pc", "bill-of-phone");
     }
 
     @Test
     void aRepeatedTapConfirmsNothingAndARequestThatWasPaidInAnyTabWarns() throws Exception {
         joinWithMoney();
-        Phone ben = new Phone(browser.phone(ColorScheme.LIGHT)).join(club.invitation("Ben", "member"));
+        Phone ben = new Phone(browser.phone(ColorScheme.LIGHT)).join(Treasurer.invitation(club, "Ben", "member"));
         ben.tap("Receive");
         ben.field("Amount").fill("3");
         ben.field("Reference").fill("bill-cake");
@@ -203,20 +202,20 @@ final class WalletTabsIT {
 
         second.sees("You have paid this already, on");
         second.inspect("paid-already");
-        assertThat(club.bills("Anna")).containsExactly("bill-cake");
+        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-cake");
         second.tap("Pay 3.00 EUR again");
         anna.hasBalance("94.00 EUR");
     }
 
     private void joinWithMoney() {
-        anna.join(club.invitation("Anna", "member"));
-        club.pay("Anna=100", "start");
+        anna.join(Treasurer.invitation(club, "Anna", "member"));
+        Treasurer.pay(club, "Anna=100", "start");
         anna.hasBalance("100.00 EUR");
     }
 
     private Phone tab() {
         Phone tab = new Phone(context.newPage());
-        tab.page.navigate(club.url("second"));
+        tab.page.navigate(club.peer("second").url());
         tab.sees("Verified");
         return tab;
     }

@@ -11,11 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.boundary.LastSigned;
-import org.kindling.protocol.identity.Capsule;
 import org.kindling.tracker.Patience;
 
 /** What a peer advises is true for its network. */
@@ -26,40 +24,37 @@ final class AdviceIT {
     @ParameterizedTest
     @ValueSource(strings = {"open", "private"})
     void aValidatorStartedWithoutItsKeySaysThatFirstWithTheCommand(String profile) throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, profile)) {
-            club.startValidator();
-            club.stop("me");
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile " + profile)) {
+            club.me().stop();
 
             for (int start = 0; start < 2; start++) {
-                club.start(club.options("me"));
+                club.me().start();
 
                 for (String command : List.of("status", "doctor")) {
-                    List<String> lines = club.ask("me", command).lines().toList();
+                    List<String> lines = ask(club.me(), command).lines().toList();
                     assertThat(lines.get(0)).contains("was started without that key");
                     assertThat(lines.get(1))
                             .endsWith("kindling peer --data " + club.path("me") + " --validator "
                                     + club.path("club/validator-1.wallet"));
                     assertThat(lines).noneMatch(line -> line.contains("may stop"));
                 }
-                club.stop("me");
+                club.me().stop();
             }
-            club.startValidator();
-            assertThat(club.status("me").has("missingKey")).isFalse();
+            club.startFounder();
+            assertThat(club.me().status().has("missingKey")).isFalse();
         }
     }
 
     @Test
     void theDirectoryOfAnOlderReleaseIsWarnedTooAndCannotTakeOverWithoutItsKey() throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, "private")) {
-            club.startValidator();
-            club.stop("me");
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile private")) {
+            club.me().stop();
             Files.delete(directory.resolve("me/signing.key.pub"));
 
-            assertThatThrownBy(() -> club.start(club.options("me").takingOver()))
-                    .hasMessageContaining("add --validator FILE");
-            club.start(club.options("me"));
+            assertThatThrownBy(() -> club.me().start("--take-over")).hasMessageContaining("add --validator FILE");
+            club.me().start();
 
-            assertThat(club.ask("me", "status"))
+            assertThat(ask(club.me(), "status"))
                     .startsWith("! ")
                     .contains("--validator FILE")
                     .doesNotContain("may stop");
@@ -68,96 +63,83 @@ final class AdviceIT {
 
     @Test
     void theWarningEndsWhenAnotherPeerVotesWithTheKey() throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, "open")) {
-            club.startValidator();
-            club.stop("me");
-            ClubFixture.succeed("backup", "--data", club.path("me"), club.path("old"));
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile open")) {
+            club.me().stop();
+            club.play("me$ backup ~/old");
             Files.delete(directory.resolve("old/node.key"));
-            club.start(club.options("fresh").of(NetworkFiles.read(directory.resolve("club"))));
-            club.stop("fresh");
+            club.peer("fresh").start("--network ~/club");
+            club.peer("fresh").stop();
             Files.copy(directory.resolve("fresh/node.key"), directory.resolve("old/node.key"));
-            String capsule = club.startValidator()
-                    .client()
-                    .read("/v1/capsule")
-                    .path("capsule")
-                    .asText();
+            String capsule = club.startFounder().capsule();
 
-            club.start(club.options("old").invitedBy(Capsule.parse(capsule)));
+            club.peer("old").start("--join %s", capsule);
 
-            club.until("old", "the key is not missed", status -> !status.has("missingKey"));
-            assertThat(club.status("old").has("exit")).isFalse();
+            club.peer("old").await("the key is not missed", status -> !status.has("missingKey"));
+            assertThat(club.peer("old").status().has("exit")).isFalse();
         }
     }
 
     @Test
     @Tag("processes")
     void anAppointedValidatorNeedsNoKeyFileAndHearsNothingOfStakes() throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, "private")) {
-            club.startValidator();
-            RunningPeer anna = club.join("anna", "validator");
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile private")) {
+            RunningPeer anna = club.join("anna", "validator").inJvm();
             Patience.until(
                     "anna has voted",
                     () -> Await.result(
                             anna.node()
                                     .ask(view -> !view.ownValidator().signed().equals(LastSigned.NOTHING)),
                             "no answer"));
-            club.stop("anna");
+            club.peer("anna").stop();
 
-            club.start(club.options("anna").takingOver());
+            club.peer("anna").start("--take-over");
 
-            assertThat(club.status("anna").has("missingKey")).isFalse();
-            assertThat(club.ask("anna", "status") + club.ask("anna", "doctor"))
+            assertThat(club.peer("anna").status().has("missingKey")).isFalse();
+            assertThat(ask(club.peer("anna"), "status") + ask(club.peer("anna"), "doctor"))
                     .doesNotContain("stake", "kindling capsule");
         }
     }
 
     @Test
     void aRemovedMemberIsToldFirstHowItReturnsAndThatWorks() throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, "private")) {
-            club.startValidator();
-            RunningPeer bob = club.join("bob", "member");
-            club.until("bob", "it has a link", status -> status.path("links").asInt() > 0);
-            String key = club.status("bob").path("membership").path("key").asText();
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile private")) {
+            TestPeer bob = club.join("bob");
+            club.peer("bob")
+                    .await("it has a link", status -> status.path("links").asInt() > 0);
+            String key =
+                    club.peer("bob").status().path("membership").path("key").asText();
 
-            club.decide("member", "revoke", key);
-            club.until(
-                    "bob",
-                    "it knows of its removal",
-                    status -> status.path("membership").has("refusal"));
+            club.me().admin("member revoke %s", key).ok();
+            club.peer("bob")
+                    .await(
+                            "it knows of its removal",
+                            status -> status.path("membership").has("refusal"));
 
             String remedy = "kindling member promote " + key + " --role member";
             for (String command : List.of("status", "doctor")) {
-                List<String> lines = club.ask("bob", command).lines().toList();
+                List<String> lines = ask(club.peer("bob"), command).lines().toList();
                 assertThat(lines.get(0)).contains("removed");
                 assertThat(lines.get(1)).contains(remedy);
             }
-            assertThatThrownBy(() -> bob.client().find("/readyz")).hasMessageContaining(remedy);
-            assertThat(CommandOutput.by(
-                                    "wallet",
-                                    "send",
-                                    club.path("bob"),
-                                    "--notarise",
-                                    club.path("club/network.spec"),
-                                    "--data",
-                                    club.path("bob"))
+            assertThatThrownBy(() -> bob.api().find("/readyz")).hasMessageContaining(remedy);
+            assertThat(bob.run("wallet send ~/bob --notarise ~/club/network.spec")
                             .err())
                     .contains(remedy);
 
-            club.decide("member", "promote", key, "--role", "member");
-            club.until(
-                    "bob",
-                    "it is back",
-                    status -> !status.path("membership").has("refusal")
-                            && status.path("links").asInt() > 0);
+            club.me().admin("member promote %s --role member", key).ok();
+            club.peer("bob")
+                    .await(
+                            "it is back",
+                            status -> !status.path("membership").has("refusal")
+                                    && status.path("links").asInt() > 0);
         }
     }
 
     @Test
     void aLonePeerOfAPrivateNetworkIsToldToInviteAndNotToMakeACapsule() throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, "private")) {
-            club.startValidator();
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile private")) {
 
-            assertThat(club.ask("me", "doctor"))
+            assertThat(ask(club.me(), "doctor"))
                     .contains("kindling invite create")
                     .doesNotContain("kindling capsule");
         }
@@ -165,14 +147,14 @@ final class AdviceIT {
 
     @Test
     void theWalletOfAnAppointedValidatorIsNotToldToUnstake() throws Exception {
-        try (ClubFixture club = new ClubFixture(directory, "community")) {
-            club.startValidator();
-            String wallet = club.path("club/validator-1.wallet");
-
-            assertThat(ClubFixture.succeed("wallet", "balance", wallet, "--data", club.path("me"))
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile community")) {
+            assertThat(club.me()
+                            .run("wallet balance ~/club/validator-1.wallet")
+                            .ok()
                             .err())
                     .doesNotContain("stake");
-            assertThat(CommandOutput.by("wallet", "withdraw", wallet, "--data", club.path("me"))
+            assertThat(club.me()
+                            .run("wallet withdraw ~/club/validator-1.wallet")
                             .err())
                     .contains("kindling member promote")
                     .doesNotContain("wallet unstake");
@@ -181,7 +163,7 @@ final class AdviceIT {
 
     @Test
     void aNewClubIsToldHowLongItsInvitationLastsAndNothingOfStakes() {
-        String said = ClubFixture.succeed(
+        String said = CommandOutput.by(
                         "network",
                         "create",
                         "club",
@@ -195,10 +177,15 @@ final class AdviceIT {
                         "3",
                         "--tracker",
                         "http://127.0.0.1:7070")
-                .out();
+                .text();
 
         assertThat(said)
                 .contains("valid up to block 604801", "does not age while no blocks are made")
                 .doesNotContain("staked", "network recover");
+    }
+
+    /** Runs a command that knows only the API of a peer. */
+    private static String ask(TestPeer peer, String command) {
+        return CommandOutput.by(command, "--api", peer.inJvm().apiUrl()).out();
     }
 }

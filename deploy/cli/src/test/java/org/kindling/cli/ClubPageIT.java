@@ -3,7 +3,6 @@ package org.kindling.cli;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
@@ -29,16 +28,17 @@ final class ClubPageIT {
     @Test
     void showsJoinsAndRemovalsAndGivesAdviceThatWorks() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        try (ClubFixture club = new ClubFixture(directory, "private");
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile private");
                 BrowserPage browser = new BrowserPage()) {
-            RunningPeer me = club.startValidator();
-            RunningPeer bob = club.join("bob", "member");
-            JsonNode membership = club.status("bob").path("membership");
+            RunningPeer me = club.me().inJvm();
+            RunningPeer bob = club.join("bob").inJvm();
+            JsonNode membership = club.peer("bob").status().path("membership");
             String key = membership.path("key").asText();
             String address =
                     Address.of(PublicKey.fromHex(key)).text(me.node().spec().addressPrefix());
-            String removal = new ObjectMapper()
-                    .readTree(club.decide("member", "revoke", key, "--json").out())
+            String removal = club.me()
+                    .admin("member revoke %s --json", key)
+                    .json()
                     .path("id")
                     .asText();
 
@@ -54,8 +54,8 @@ final class ClubPageIT {
             assertThat(removed.locator("#no-member")).containsText("kindling member promote " + key);
             removed.screenshot(new Page.ScreenshotOptions().setPath(PICTURES.resolve("club-removed.png")));
 
-            club.stop("me");
-            Page keyless = browser.open(club.start(club.options("me")).apiUrl());
+            club.me().stop();
+            Page keyless = browser.open(club.me().start().inJvm().apiUrl());
             assertThat(keyless.locator("#state")).hasText("! Validator key missing");
             assertThat(keyless.locator("#missing-key"))
                     .containsText("--validator " + club.path("club/validator-1.wallet"));

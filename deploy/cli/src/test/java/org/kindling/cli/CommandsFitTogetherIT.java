@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Walks the command tree in a private network. A new command that reaches a peer, or that names an account, fails here
- * until it has a line below and takes all forms. In the lines, {@code ~} is the directory of the test.
+ * until it has a line below and takes all forms. The lines are those of {@link TestNetwork}.
  */
 final class CommandsFitTogetherIT {
     private static final String ADMIN = " --admin-key ~/club/founder.wallet";
@@ -118,27 +118,30 @@ final class CommandsFitTogetherIT {
     @TempDir
     private static Path directory;
 
-    private static ClubFixture club;
+    private static TestNetwork club;
     private static ForwardingProxy proxy;
     private static String decision;
 
     @BeforeAll
     static void found() throws Exception {
-        club = new ClubFixture(directory, "private");
-        proxy = new ForwardingProxy(club.startValidator().apiUrl());
-        club.join("Cleo", "member");
+        club = Networks.withOneValidator(directory, "--profile private");
+        proxy = new ForwardingProxy(club.me().api().base());
+        club.join("Cleo");
         for (String name : List.of("ben", "guest", "shared")) {
-            ClubFixture.succeed(words("wallet new ~/" + name + ".wallet"));
+            club.run("wallet new ~/" + name + ".wallet").ok();
         }
-        succeed("invite create --name Ben --save ~/invitation.txt" + ADMIN);
-        succeed("wallet join ~/ben.wallet ~/invitation.txt --wait final");
-        succeed("wallet set-keys" + SPARE + " --recovery 7d --wait final");
+        club.play("""
+                admin@me$ invite create --name Ben --save ~/invitation.txt
+                me$ wallet join ~/ben.wallet ~/invitation.txt --wait final
+                me$ wallet set-keys ~/club/admin-2.wallet --recovery 7d --wait final
+                """);
         decision = json(succeed("member promote ~/shared.wallet --role member --wait final --json" + ADMIN))
                 .path("decision")
                 .asText();
         succeed("wallet set-keys ~/shared.wallet --signer ~/shared.wallet --signer Ben --needed 2 --wait final");
         succeed("wallet send ~/shared.wallet --to Cleo=1 --save ~/request.txt");
-        ClubFixture.succeed(words("wallet sign ~/me --to ~/Cleo=1 --nonce 0 --network ~/club --save ~/signed.txt"));
+        club.run("wallet sign ~/me --to ~/Cleo=1 --nonce 0 --network ~/club --save ~/signed.txt")
+                .ok();
     }
 
     @AfterAll
@@ -163,8 +166,8 @@ final class CommandsFitTogetherIT {
 
     @Test
     void everyArgumentForAnAccountTakesEachWayToNameOne() throws Exception {
-        JsonNode ben = json(ClubFixture.succeed(words("wallet address ~/ben.wallet --json")));
-        JsonNode cleo = json(ClubFixture.succeed(words("wallet address ~/Cleo --json")));
+        JsonNode ben = json(club.run("wallet address ~/ben.wallet --json").ok());
+        JsonNode cleo = json(club.run("wallet address ~/Cleo --json").ok());
         String key = ben.path("key").asText();
         Map<String, JsonNode> ways = Map.of(
                 "ben",
@@ -216,8 +219,7 @@ final class CommandsFitTogetherIT {
             String line = command + " " + rest.replace("DECISION", decision);
             CommandOutput here = run(line);
             proxy.takeStatuses();
-            CommandOutput there =
-                    CommandOutput.by(words(line + " --api " + proxy.url() + " --token-file ~/me/api.token"));
+            CommandOutput there = club.run(line + " --api " + proxy.url() + " --token-file ~/me/api.token");
 
             softly.assertThat(proxy.takeStatuses())
                     .as("%s: %s", command, there.err())
@@ -238,7 +240,7 @@ final class CommandsFitTogetherIT {
     @Test
     void theNameOfAMemberAsASignerMeansItsPresentKey() throws Exception {
         for (String name : List.of("first", "second")) {
-            ClubFixture.succeed(words("wallet new ~/" + name + ".wallet"));
+            club.run("wallet new ~/" + name + ".wallet").ok();
         }
         succeed("member promote ~/first.wallet --role member --wait final" + ADMIN);
         succeed("member rename ~/first.wallet Dora" + ADMIN);
@@ -248,9 +250,7 @@ final class CommandsFitTogetherIT {
         CommandOutput recovery = succeed("member recover" + SPARE + " --signer Dora --dry-run" + ADMIN);
 
         assertThat(recovery.err())
-                .contains(ClubFixture.succeed(words("wallet address ~/second.wallet --key"))
-                        .out()
-                        .strip());
+                .contains(club.run("wallet address ~/second.wallet --key").text());
     }
 
     @Test
@@ -326,16 +326,10 @@ final class CommandsFitTogetherIT {
     }
 
     private static CommandOutput succeed(String line) {
-        return ClubFixture.succeed(words(line + " --data ~/me"));
+        return run(line).ok();
     }
 
     private static CommandOutput run(String line) {
-        return CommandOutput.by(words(line + " --data ~/me"));
-    }
-
-    private static String[] words(String line) {
-        return Stream.of(line.strip().split(" +", -1))
-                .map(word -> word.replace("~", directory.toString()))
-                .toArray(String[]::new);
+        return club.me().run(line);
     }
 }

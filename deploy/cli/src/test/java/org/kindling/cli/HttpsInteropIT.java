@@ -1,7 +1,6 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
@@ -115,16 +114,17 @@ final class HttpsInteropIT {
         try (Kindling peer = init("localhost", port)) {
             peer.ready();
             assertThat(awaitWarning()).contains("phones cannot connect", "does not answer");
-            succeed(
-                    "wallet",
-                    "send",
-                    directory.resolve("club/founder.wallet").toString(),
-                    "--notarize",
-                    directory.resolve("pebble/root.pem").toString(),
-                    "--wait",
-                    "final",
-                    "--data",
-                    directory.resolve("me").toString());
+            CommandOutput.by(
+                            "wallet",
+                            "send",
+                            directory.resolve("club/founder.wallet").toString(),
+                            "--notarize",
+                            directory.resolve("pebble/root.pem").toString(),
+                            "--wait",
+                            "final",
+                            "--data",
+                            directory.resolve("me").toString())
+                    .ok();
 
             pebble.start("127.0.0.1", port, LONG);
 

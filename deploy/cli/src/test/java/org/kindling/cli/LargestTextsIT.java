@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +18,6 @@ import org.kindling.cli.network.RecoveryStatement;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.wallet.WalletFile;
-import org.kindling.localnet.process.RunningPeer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
@@ -42,20 +40,16 @@ final class LargestTextsIT {
     @TempDir
     private static Path directory;
 
-    private static ClubFixture club;
+    private static TestNetwork club;
     private static String shared;
 
     @BeforeAll
     static void found() throws Exception {
-        club = new ClubFixture(
+        club = Networks.withOneValidator(
                 directory,
-                "private",
-                "--admins",
-                Integer.toString(MembershipRules.ADMINS_MAX),
-                "--admins-needed",
-                Integer.toString(MembershipRules.NEEDED_MAX));
-        RunningPeer peer = club.startValidator();
-        club.serveWallets(peer);
+                "--profile private --admins " + MembershipRules.ADMINS_MAX + " --admins-needed "
+                        + MembershipRules.NEEDED_MAX);
+        club.me().serveWallets();
         IntStream.rangeClosed(0, Signers.KEYS_MAX)
                 .forEach(i -> WalletFile.create(directory.resolve(i + ".wallet"), key(i)));
         shared = club.path(Signers.KEYS_MAX + ".wallet");
@@ -90,7 +84,8 @@ final class LargestTextsIT {
                     .path("fingerprint")
                     .asText();
 
-            assertThat(ClubFixture.succeed("verify", club.path(text), "--fingerprint", fingerprint)
+            assertThat(club.run("verify ~/%s --fingerprint %s", text, fingerprint)
+                            .ok()
                             .out())
                     .contains("verified final", text);
         }
@@ -98,8 +93,8 @@ final class LargestTextsIT {
 
     @Test
     void aTransactionThatWasSignedWithoutAPeerIsSubmitted() {
-        ClubFixture.succeed(words(
-                "wallet sign ~/club/admin-4.wallet --inscribe ~/record --nonce 0 --network ~/club --save ~/signed"));
+        club.run("wallet sign ~/club/admin-4.wallet --inscribe ~/record --nonce 0 --network ~/club --save ~/signed")
+                .ok();
 
         assertThat(run("wallet submit ~/signed --wait final --json")).contains("\"final\"");
     }
@@ -111,8 +106,7 @@ final class LargestTextsIT {
             text = run("member recover " + text + " --wait final --admin-key ~/club/" + admin + ".wallet");
         }
 
-        assertThat(ClubFixture.succeed(words("wallet keys " + shared + " --data ~/me"))
-                        .err())
+        assertThat(club.run("wallet keys " + shared + " --data ~/me").ok().err())
                 .contains("recover");
     }
 
@@ -145,9 +139,9 @@ final class LargestTextsIT {
 
     @Test
     void theLargestNetworkAndItsLargestExclusionAreRead() {
-        ClubFixture.succeed(
-                words("network create large --consensus stake --when-stalled operators --out ~/large --validators "
-                        + Recovery.ABSENT_MAX + " --operators " + Voting.Operators.MAX));
+        club.run("network create large --consensus stake --when-stalled operators --out ~/large --validators "
+                        + Recovery.ABSENT_MAX + " --operators " + Voting.Operators.MAX)
+                .ok();
         NetworkSpec spec = NetworkFiles.read(directory.resolve("large"));
         RecoveryStatement statement = new RecoveryStatement(
                 new Recovery.Content(
@@ -186,12 +180,6 @@ final class LargestTextsIT {
     }
 
     private static String run(String line) {
-        return ClubFixture.succeed(words(line + " --data ~/me")).out().strip();
-    }
-
-    private static String[] words(String line) {
-        return Stream.of(line.split(" ", -1))
-                .map(word -> word.replace("~", directory.toString()))
-                .toArray(String[]::new);
+        return club.me().run(line).text();
     }
 }

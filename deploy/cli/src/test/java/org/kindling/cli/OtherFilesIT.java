@@ -2,7 +2,6 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,13 +26,14 @@ final class OtherFilesIT {
     @Test
     void copiesLeaveNeighboursWithSimilarNamesAndNothingElse() throws Exception {
         List<Path> neighbours = List.of(mine("copy.new/a"), mine("net.new"), mine("net.ledger/a"), mine("other.new/a"));
-        try (ClubFixture club = new ClubFixture(directory, "open")) {
-            club.startValidator();
-            club.stop("me");
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile open")) {
+            club.me().stop();
 
-            succeed("backup", "--data", club.path("me"), club.path("copy"));
-            succeed("network", "export", "--data", club.path("me"), club.path("net"));
-            succeed("network", "import", club.path("net"), "--data", club.path("other"));
+            club.play("""
+                    me$ backup ~/copy
+                    me$ network export ~/net
+                    other$ network import ~/net
+                    """);
         }
 
         assertThat(neighbours).allSatisfy(file -> assertThat(file).hasContent("mine"));
@@ -46,9 +46,7 @@ final class OtherFilesIT {
     void aValidatorLeavesOtherFilesBesideItsWallet() throws Exception {
         List<Path> neighbours = List.of(mine("club/validator-1.wallet.peer"), mine("club/validator-1.wallet.peer.new"));
 
-        try (ClubFixture club = new ClubFixture(directory, "open")) {
-            club.startValidator();
-        }
+        Networks.withOneValidator(directory, "--profile open").close();
 
         assertThat(neighbours).allSatisfy(file -> assertThat(file).hasContent("mine"));
     }
@@ -56,14 +54,14 @@ final class OtherFilesIT {
     @Test
     void aCapsuleFileReplacesAFileOnlyOnRequest() throws Exception {
         Path file = mine("net.capsule");
-        try (ClubFixture club = new ClubFixture(directory, "open")) {
-            String api = club.startValidator().apiUrl();
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile open")) {
+            String api = club.me().api().base();
 
             assertThat(CommandOutput.by("capsule", "--api", api, "--file", file.toString())
                             .err())
                     .contains("--overwrite");
             assertThat(file).hasContent("mine");
-            succeed("capsule", "--api", api, "--file", file.toString(), "--overwrite");
+            club.run("capsule --api %s --file %s --overwrite", api, file).ok();
             assertThat(Files.size(file)).isGreaterThan("mine".length());
         }
     }
@@ -96,15 +94,16 @@ final class OtherFilesIT {
     void aNewPassphraseLeavesTheFileBesideTheWallet() throws Exception {
         Path neighbour = mine("my.wallet.new");
         Path wallet = directory.resolve("my.wallet");
-        succeed("wallet", "new", wallet.toString());
+        CommandOutput.by("wallet", "new", wallet.toString()).ok();
 
-        succeed(
-                "wallet",
-                "passphrase",
-                wallet.toString(),
-                "--new-passphrase-file",
-                Files.writeString(directory.resolve("words"), "a long passphrase")
-                        .toString());
+        CommandOutput.by(
+                        "wallet",
+                        "passphrase",
+                        wallet.toString(),
+                        "--new-passphrase-file",
+                        Files.writeString(directory.resolve("words"), "a long passphrase")
+                                .toString())
+                .ok();
 
         assertThat(neighbour).hasContent("mine");
     }

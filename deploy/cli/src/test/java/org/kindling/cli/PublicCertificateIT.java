@@ -2,7 +2,6 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
@@ -53,7 +52,8 @@ final class PublicCertificateIT {
     void createNetwork() throws Exception {
         authority = PrivateAuthority.create();
         authority.publish(directory.resolve("root.pem"));
-        succeed("network", "create", "club", "--slot", "500ms", "--out", path("club"));
+        CommandOutput.by("network", "create", "club", "--slot", "500ms", "--out", path("club"))
+                .ok();
     }
 
     @AfterEach

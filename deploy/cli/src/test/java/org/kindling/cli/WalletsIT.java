@@ -2,7 +2,6 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.kindling.cli.ClubFixture.succeed;
 
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +28,6 @@ import org.kindling.api.SessionRoutes;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.SessionRequest;
-import org.kindling.cli.support.NetworkFiles;
 import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
@@ -56,14 +54,16 @@ import org.kindling.tracker.Patience;
 
 /** Members without a peer, through commands and the Java client. */
 final class WalletsIT {
+    private static final String RULES = "--profile private --unit EUR --decimals 2 --idle 1h";
+
     @TempDir
     private Path directory;
 
     @Test
     void aWalletJoinsIsPaidByNameAndFollowsItsPaymentsAtAnotherPeer() throws Exception {
-        try (ClubFixture club = club()) {
-            club.serveWallets(club.startValidator());
-            club.serveWallets(club.join("second", "member"));
+        try (TestNetwork club = club()) {
+            club.me().serveWallets();
+            club.join("second").serveWallets();
             Patience.until(
                     "the second peer knows both URLs",
                     () -> link(club, "second").peers().size() == 2);
@@ -71,9 +71,9 @@ final class WalletsIT {
             VerifiedClient client = VerifiedClient.connect(invitation(club, "second", "Anna"), anna);
             awaitFinal(client, client.join());
 
-            pay(club, "anna=25.50");
-            club.stop("second");
-            pay(club, "Anna=1");
+            club.play("me$ wallet send ~/club/founder.wallet --to anna=25.50 --wait final");
+            club.peer("second").stop();
+            club.play("me$ wallet send ~/club/founder.wallet --to Anna=1 --wait final");
 
             assertThat(client.account(anna.address()).balance().units()).isEqualTo(2_650);
             assertThatThrownBy(() -> client.send(Payload.Transfer.to(anna.address(), Amount.of(9_999))))
@@ -85,48 +85,35 @@ final class WalletsIT {
                             refused -> assertThat(refused.code()).isEqualTo("balance-too-low"));
             List<VerifiedClient.Final> all = payments(client, anna, Cursor.endOf(0), 2);
             assertThat(payments(client, anna, all.get(0).cursor(), 1)).containsExactly(all.get(1));
-            assertThat(succeed(
-                                    "watch",
-                                    "Anna",
-                                    "--kind",
-                                    "payment",
-                                    "--after",
-                                    all.get(0).cursor().toString(),
-                                    "--count",
-                                    "1",
-                                    "--data",
-                                    club.path("me"))
+            String after = all.get(0).cursor().toString();
+            assertThat(club.me()
+                            .run("watch Anna --kind payment --after %s --count 1", after)
+                            .ok()
                             .out())
                     .startsWith(all.get(1).cursor() + " ")
                     .contains("1.00 EUR to ", "(Anna)");
             // No further transaction comes, so no failed write tells the command that its reader has gone.
             List<String> piped = List.of("bash", "-o", "pipefail", "-c", "\"$@\" | head -1", "bash");
-            String after = all.get(0).cursor().toString();
             try (Kindling watch =
                     Kindling.start(piped, directory, "watch", "--after", after, "--data", club.path("me"))) {
                 Kindling.Said said = watch.end();
                 assertThat(said.exitCode()).as(said.err()).isZero();
                 assertThat(said.out()).startsWith(all.get(1).cursor() + " ");
             }
-            assertThat(succeed("wallet", "balance", "Anna", "--data", club.path("me"))
-                            .out()
-                            .strip())
-                    .isEqualTo("26.50 EUR");
-            assertThat(send(club, "--to", "Anna=1,000").err()).contains("ambiguous");
+            assertThat(club.me().run("wallet balance Anna").text()).isEqualTo("26.50 EUR");
 
-            club.decide("member", "rename", "Anna", "=1+1", "--wait", "final");
-            assertThat(succeed(
-                                    "wallet",
-                                    "history",
-                                    club.path("club/founder.wallet"),
-                                    "--csv",
-                                    "--data",
-                                    club.path("me"))
-                            .out())
-                    .contains(",25.50,", "'=1+1");
-            assertThat(send(club, "--to", "Anna=1").exitCode()).isEqualTo(2);
-
-            club.decide("member", "revoke", "=1+1", "--wait", "final");
+            club.play("""
+                    me$ wallet send ~/club/founder.wallet --to Anna=1,000 --wait final
+                    exit: 2
+                    err: ambiguous
+                    admin@me$ member rename Anna =1+1 --wait final
+                    me$ wallet history ~/club/founder.wallet --csv
+                    out: ,25.50,
+                    out: '=1+1
+                    me$ wallet send ~/club/founder.wallet --to Anna=1 --wait final
+                    exit: 2
+                    admin@me$ member revoke =1+1 --wait final
+                    """);
             Patience.until("the removed member is refused", () -> isRefused(client, anna));
         }
     }
@@ -134,54 +121,58 @@ final class WalletsIT {
     @Test
     void anOutsiderVerifiesANotarisationAfterTheValidatorsHaveChanged() throws Exception {
         Path minutes = Files.writeString(directory.resolve("minutes.pdf"), "minutes of the meeting");
-        String proof = directory.resolve("minutes.proof").toString();
-        String fingerprint;
-        try (ClubFixture club = club()) {
-            club.startValidator();
-            String id = send(club, "--notarize", minutes.toString()).out().strip();
-            club.join("second", "validator");
-            club.until(
-                    "second",
+        String hash = FileHash.sha256(minutes).hex();
+        try (TestNetwork club = club()) {
+            String id = club.me()
+                    .run("wallet send ~/club/founder.wallet --notarize ~/minutes.pdf --wait final")
+                    .text();
+            TestPeer second = club.join("second", "validator");
+            second.await(
                     "it votes",
                     status -> status.at("/membership/countsAsValidator").asBoolean());
-            club.decide("member", "rename", club.path("club/founder.wallet"), "Treasurer", "--wait", "final");
-            club.decide("member", "revoke", club.path("club/validator-1.wallet"), "--wait", "final");
-            club.until(
-                    "second", "the network rests", status -> status.at("/rules").has("restsUntil"));
-            club.stop("second");
-            club.start(club.options("second"));
-            String data = club.path("second");
+            club.play("""
+                    admin@me$ member rename ~/club/founder.wallet Treasurer --wait final
+                    admin@me$ member revoke ~/club/validator-1.wallet --wait final
+                    """);
+            second.await("the network rests", status -> status.at("/rules").has("restsUntil"));
+            second.stop();
+            second.start();
 
-            assertThat(succeed("tx", minutes.toString(), "--data", data).out()).contains(id, "(Treasurer)");
-            assertThat(succeed("tx", FileHash.sha256(minutes).hex(), "--data", data)
-                            .out())
-                    .contains(id);
-            assertThat(succeed("wallet", "history", "Treasurer", "--csv", "--data", data)
-                            .out())
-                    .contains(FileHash.sha256(minutes).hex());
-            succeed("prove", minutes.toString(), "--with-name", "--proof", proof, "--data", data);
-            fingerprint = club.status("second").at("/network/fingerprint").asText();
+            club.play("""
+                    second$ tx ~/minutes.pdf
+                    out: %1$s
+                    out: (Treasurer)
+                    second$ tx %2$s
+                    out: %1$s
+                    second$ wallet history Treasurer --csv
+                    out: %2$s
+                    second$ prove ~/minutes.pdf --with-name --proof ~/minutes.proof
+                    """.formatted(id, hash));
+            String fingerprint = second.status().at("/network/fingerprint").asText();
+            second.stop();
+            club.me().stop();
+
+            assertThat(ProofCodec.decode(Files.readAllBytes(directory.resolve("minutes.proof")))
+                            .steps())
+                    .isNotEmpty();
+            Files.writeString(directory.resolve("other.pdf"), "other minutes");
+            club.play("""
+                    $ verify ~/minutes.proof ~/minutes.pdf --fingerprint %1$s
+                    out: verified final
+                    out: Treasurer
+                    out: %2$s
+                    $ verify ~/minutes.proof --fingerprint %3$s
+                    exit: 5
+                    $ verify ~/minutes.proof ~/other.pdf --fingerprint %1$s
+                    exit: 5
+                    """.formatted(fingerprint, hash, "0".repeat(64)));
         }
-
-        assertThat(ProofCodec.decode(Files.readAllBytes(Path.of(proof))).steps())
-                .isNotEmpty();
-        assertThat(succeed("verify", proof, minutes.toString(), "--fingerprint", fingerprint)
-                        .out())
-                .contains(
-                        "verified final", "Treasurer", FileHash.sha256(minutes).hex());
-        assertThat(CommandOutput.by("verify", proof, "--fingerprint", "0".repeat(64))
-                        .exitCode())
-                .isEqualTo(5);
-        Files.writeString(minutes, "other minutes");
-        assertThat(CommandOutput.by("verify", proof, minutes.toString(), "--fingerprint", fingerprint)
-                        .exitCode())
-                .isEqualTo(5);
     }
 
     @Test
     void readingFollowsThePresentKeysAlsoInOpenSessionsAndStreams() throws Exception {
-        try (ClubFixture club = club()) {
-            club.serveWallets(club.startValidator());
+        try (TestNetwork club = club()) {
+            club.me().serveWallets();
             Wallet old = Wallet.create(directory.resolve("old.wallet"));
             Wallet next = Wallet.create(directory.resolve("next.wallet"));
             Wallet bob = Wallet.create(directory.resolve("bob.wallet"));
@@ -200,23 +191,13 @@ final class WalletsIT {
                     })));
             Patience.until("the stream is open", isStreaming::isDone);
 
-            succeed(
-                    "wallet",
-                    "set-keys",
-                    club.path("old.wallet"),
-                    "--signer",
-                    club.path("next.wallet"),
-                    "--signer",
-                    club.path("bob.wallet"),
-                    "--needed",
-                    "1",
-                    "--wait",
-                    "final",
-                    "--data",
-                    club.path("me"));
+            club.me()
+                    .run(
+                            "wallet set-keys ~/old.wallet --signer ~/next.wallet --signer ~/bob.wallet --needed 1 --wait final")
+                    .ok();
             Patience.until("the replaced key is refused", () -> isRefused(copied, old));
             VerifiedClient cosigner = VerifiedClient.connect(link(club, "me"), bob, old.publicKey());
-            club.decide("member", "revoke", "Bob", "--wait", "final");
+            club.me().admin("member revoke Bob --wait final").ok();
 
             Patience.until("the removed co-signer is refused", () -> isRefused(cosigner, old));
             Patience.until("the stream ends", stream::isDone);
@@ -229,51 +210,37 @@ final class WalletsIT {
     @Test
     @Tag("processes")
     void proofsAndLinksFollowAnExclusionByAnInvitedAdministrator() throws Exception {
-        try (ClubFixture club = club()) {
-            club.serveWallets(club.startValidator());
+        try (TestNetwork club = club()) {
+            club.me().serveWallets();
             Wallet eve = Wallet.create(directory.resolve("eve.wallet"));
             VerifiedClient.connect(
-                            WalletLink.parse(
-                                    club.decide("invite", "create", "--phone", "--role", "admin", "--name", "Eve")
-                                            .out()),
+                            WalletLink.parse(club.me()
+                                    .admin("invite create --phone --role admin --name Eve")
+                                    .ok()
+                                    .out()),
                             eve)
                     .join();
-            club.serveWallets(club.join("second", "validator"));
-            club.until(
-                    "second",
-                    "it votes",
-                    status -> status.at("/validator/share").asDouble() > 0
-                            && status.at("/finality/votedLately").asDouble() == 1);
-            String id = send(club, "--to", "Eve=1").out().strip();
+            club.join("second", "validator").serveWallets();
+            club.peer("second")
+                    .await(
+                            "it votes",
+                            status -> status.at("/validator/share").asDouble() > 0
+                                    && status.at("/finality/votedLately").asDouble() == 1);
+            String id = club.me()
+                    .run("wallet send ~/club/founder.wallet --to Eve=1 --wait final")
+                    .text();
             WalletLink link = link(club, "second");
-            String lost = Wallet.open(directory.resolve("club/validator-1.wallet"))
-                    .publicKey()
-                    .hex();
-            club.stop("me");
-            succeed("wallet", "send", club.path("club/founder.wallet"), "--to", "Eve=1", "--data", club.path("second"));
-            club.until(
-                    "second",
-                    "finality stalls",
-                    status -> status.at("/finality/state").asText().equals("stalled"));
+            club.me().stop();
+            club.play("second$ wallet send ~/club/founder.wallet --to Eve=1");
+            club.peer("second").awaitStall();
 
-            succeed(
-                    "network",
-                    "recover",
-                    "--exclude",
-                    lost,
-                    "--admin-key",
-                    club.path("eve.wallet"),
-                    "--wait",
-                    "final",
-                    "--data",
-                    club.path("second"));
+            club.play("""
+                    second$ network recover --exclude %s --admin-key ~/eve.wallet --wait final
+                    second$ prove %s --proof ~/paid.proof
+                    $ verify ~/paid.proof --fingerprint %s
+                    """.formatted(
+                            club.key(club.validator(1)), id, link.fingerprint().hex()));
 
-            succeed("prove", id, "--proof", club.path("paid.proof"), "--data", club.path("second"));
-            succeed(
-                    "verify",
-                    club.path("paid.proof"),
-                    "--fingerprint",
-                    link.fingerprint().hex());
             assertThat(VerifiedClient.connect(link, eve)
                             .account(eve.address())
                             .balance()
@@ -284,21 +251,21 @@ final class WalletsIT {
 
     @Test
     void theClockOfAWalletLetsAValidatorContinueAfterMonths() throws Exception {
-        try (ClubFixture club = club()) {
+        try (TestNetwork club = TestNetwork.found(directory, "club", "--slot 500ms " + RULES)) {
             Instant then = Instant.now().minus(Duration.ofDays(200));
-            NetworkSpec spec = foundedAt(then, NetworkFiles.read(directory.resolve("club")));
-            KeyPair validator =
-                    Wallet.open(directory.resolve("club/validator-1.wallet")).key();
+            NetworkSpec spec = foundedAt(then, club.spec());
+            KeyPair validator = club.keyPair(club.validator(1));
             Wallet founder = Wallet.open(directory.resolve("club/founder.wallet"));
-            club.start(club.options("me").of(spec));
-            club.stop("me");
+            club.me().start(club.me().options().of(spec));
+            club.me().stop();
             try (Backdating past = new Backdating(then)) {
                 past.join(directory.resolve("me"), Endpoint.parse("127.0.0.1:4711"), validator);
                 past.run(Duration.ofMinutes(1));
             }
-            RunningPeer peer =
-                    club.start(club.options("me").validating(validator).takingOver());
-            WalletUrl url = club.serveWallets(peer);
+            RunningPeer peer = club.me()
+                    .start(club.me().options().validating(validator).takingOver())
+                    .inJvm();
+            WalletUrl url = club.me().serveWallets();
             Patience.until("the validator waits", () -> awaitsTime(peer));
             WalletLink link = link(club, "me");
             PeerClient stranger = PeerClient.of(url.text());
@@ -359,8 +326,8 @@ final class WalletsIT {
 
     @Test
     void aStrangerGetsThePageAndNothingOfAPrivateNetwork() throws Exception {
-        try (ClubFixture club = club()) {
-            WalletUrl url = club.serveWallets(club.startValidator());
+        try (TestNetwork club = club()) {
+            WalletUrl url = club.me().serveWallets();
             WalletLink link = link(club, "me");
             PeerClient stranger = PeerClient.of(url.text());
             PeerClient withOperatorsToken =
@@ -375,8 +342,7 @@ final class WalletsIT {
                 assertStatus(401, () -> withOperatorsToken.call(route.at()));
             }
             assertStatus(403, () -> VerifiedClient.connect(link, Wallet.generate()));
-            KeyPair member =
-                    Wallet.open(directory.resolve("club/founder.wallet")).key();
+            KeyPair member = club.keyPair(club.founder());
             assertStatus(421, () -> signIn(stranger, link, new WalletUrl("https://relay.example"), member));
 
             PeerClient signedIn = PeerClient.of(url.text(), signIn(stranger, link, url, member));
@@ -401,45 +367,17 @@ final class WalletsIT {
         }
     }
 
-    private ClubFixture club() {
-        return new ClubFixture(directory, "private", "--unit", "EUR", "--decimals", "2", "--idle", "1h");
+    private TestNetwork club() throws IOException {
+        return Networks.withOneValidator(directory, RULES);
     }
 
-    private static WalletLink link(ClubFixture club, String peer) throws MalformedException {
+    private static WalletLink link(TestNetwork club, String peer) throws MalformedException {
+        return WalletLink.parse(club.peer(peer).run("wallet link").ok().out());
+    }
+
+    private static WalletLink invitation(TestNetwork club, String peer, String name) throws MalformedException {
         return WalletLink.parse(
-                succeed("wallet", "link", "--data", club.path(peer)).out());
-    }
-
-    private static WalletLink invitation(ClubFixture club, String peer, String name) throws MalformedException {
-        return WalletLink.parse(succeed(
-                        "invite",
-                        "create",
-                        "--phone",
-                        "--name",
-                        name,
-                        "--admin-key",
-                        club.path("club/founder.wallet"),
-                        "--data",
-                        club.path(peer))
-                .out());
-    }
-
-    private static CommandOutput send(ClubFixture club, String option, String value) {
-        return CommandOutput.by(
-                "wallet",
-                "send",
-                club.path("club/founder.wallet"),
-                option,
-                value,
-                "--wait",
-                "final",
-                "--data",
-                club.path("me"));
-    }
-
-    private static void pay(ClubFixture club, String payment) {
-        CommandOutput output = send(club, "--to", payment);
-        assertThat(output.exitCode()).as(output.err()).isZero();
+                club.peer(peer).admin("invite create --phone --name %s", name).text());
     }
 
     private static void awaitFinal(VerifiedClient client, Hash id) throws IOException {

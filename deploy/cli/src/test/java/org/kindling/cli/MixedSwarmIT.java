@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.tracker.Patience;
 
 /** aria2 and libtorrent join the BitTorrent swarm of a Kindling network and connect to its peers. */
@@ -33,24 +34,24 @@ final class MixedSwarmIT {
 
     @Test
     void networkIgnoresBitTorrentClientsInItsSwarm() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(directoryPath)) {
-            cluster.beginTracker();
-            cluster.peer("one");
-            cluster.peer("two");
-            awaitLinks(cluster);
+        try (TestNetwork network = Networks.mined(directoryPath)) {
+            network.spawnTracker();
+            network.peer("one").spawnAsNew("--mine");
+            network.peer("two").spawnAsNew("--mine");
+            awaitLinks(network);
 
-            String magnet =
-                    "magnet:?xt=urn:btih:" + cluster.swarm().bytes().hex() + "&tr=" + cluster.tracker() + "/announce";
-            joinAndAwaitConnections(cluster, libtorrent(magnet));
+            String magnet = "magnet:?xt=urn:btih:"
+                    + InfoHash.of(network.spec().id()).bytes().hex() + "&tr=" + network.tracker() + "/announce";
+            joinAndAwaitConnections(network, libtorrent(magnet));
             stopClients();
-            joinAndAwaitConnections(cluster, aria2(magnet));
-            long height = cluster.height("one");
-            Patience.until("the chain goes on", () -> cluster.height("two") >= height + BLOCKS);
+            joinAndAwaitConnections(network, aria2(magnet));
+            long height = network.peer("one").height();
+            Patience.until("the chain goes on", () -> network.peer("two").height() >= height + BLOCKS);
 
-            awaitLinks(cluster);
+            awaitLinks(network);
             for (String name : List.of("one", "two")) {
-                assertThat(cluster.api(name).read("/v1/bans").path("bans")).isEmpty();
-                assertThat(metrics(cluster, name))
+                assertThat(network.peer(name).read("/v1/bans").path("bans")).isEmpty();
+                assertThat(metrics(network, name))
                         .doesNotContain("penalised-peer")
                         .doesNotContain("suspected");
             }
@@ -58,21 +59,21 @@ final class MixedSwarmIT {
         }
     }
 
-    private static void awaitLinks(MinerCluster cluster) throws Exception {
+    private static void awaitLinks(TestNetwork network) throws Exception {
         for (String name : List.of("one", "two")) {
             Patience.until(
                     name + " has one link",
-                    () -> cluster.api(name).read("/v1/peers").path("peers").size() == 1);
+                    () -> network.peer(name).read("/v1/peers").path("peers").size() == 1);
         }
     }
 
-    private void joinAndAwaitConnections(MinerCluster cluster, List<String> client) throws Exception {
-        double one = refused(cluster, "one");
-        double two = refused(cluster, "two");
+    private void joinAndAwaitConnections(TestNetwork network, List<String> client) throws Exception {
+        double one = refused(network, "one");
+        double two = refused(network, "two");
         startClient(client);
         Patience.until(
                 client.get(0) + " has called both peers",
-                () -> refused(cluster, "one") > one && refused(cluster, "two") > two);
+                () -> refused(network, "one") > one && refused(network, "two") > two);
     }
 
     private void startClient(List<String> command) throws IOException {
@@ -103,15 +104,15 @@ final class MixedSwarmIT {
     }
 
     /** Number of connections that did not become links. */
-    private static double refused(MinerCluster cluster, String name) throws IOException {
-        return metrics(cluster, name)
+    private static double refused(TestNetwork network, String name) throws IOException {
+        return metrics(network, name)
                 .lines()
                 .filter(line -> line.startsWith(REFUSED))
                 .mapToDouble(line -> Double.parseDouble(line.substring(REFUSED.length())))
                 .sum();
     }
 
-    private static String metrics(MinerCluster cluster, String name) throws IOException {
-        return new String(cluster.api(name).readBytes("/metrics"), UTF_8);
+    private static String metrics(TestNetwork network, String name) throws IOException {
+        return new String(network.peer(name).api().readBytes("/metrics"), UTF_8);
     }
 }

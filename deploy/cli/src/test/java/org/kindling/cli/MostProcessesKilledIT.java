@@ -26,45 +26,47 @@ class MostProcessesKilledIT {
 
     @Test
     void remainingPeersStayOneNetworkAndAcceptANewPeer() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(directory)) {
-            Kindling tracker = cluster.beginTracker();
-            Map<String, Kindling> peers = new LinkedHashMap<>();
+        try (TestNetwork network = Networks.mined(directory)) {
+            Kindling tracker = network.spawnTracker();
+            Map<String, TestPeer> peers = new LinkedHashMap<>();
             for (int number = 0; number < PEERS; number++) {
-                peers.put("peer-" + number, cluster.peer("peer-" + number));
+                peers.put("peer-" + number, network.peer("peer-" + number).spawnAsNew("--mine"));
             }
             for (String name : peers.keySet()) {
-                Patience.until(name + " has links", () -> links(cluster, name).size() >= SURVIVORS);
+                Patience.until(name + " has links", () -> links(network, name).size() >= SURVIVORS);
             }
             List<String> survivors = new ArrayList<>(peers.keySet()).subList(PEERS - SURVIVORS, PEERS);
-            List<Kindling> doomed = new ArrayList<>(peers.values()).subList(0, PEERS - SURVIVORS);
+            List<TestPeer> doomed = new ArrayList<>(peers.values()).subList(0, PEERS - SURVIVORS);
             Set<String> survivorIds = new LinkedHashSet<>();
             for (String name : survivors) {
-                survivorIds.add(
-                        cluster.api(name).read("/v1/status").path("node").asText());
+                survivorIds.add(network.peer(name).status().path("node").asText());
             }
 
-            int neededBefore = trackerCallsNeeded(cluster, survivors.get(0));
+            int neededBefore = trackerCallsNeeded(network, survivors.get(0));
 
             tracker.kill();
-            for (Kindling process : doomed) {
+            for (TestPeer process : doomed) {
                 process.kill();
             }
 
             for (String name : survivors) {
                 Patience.until(
                         name + " is linked to exactly the other survivors",
-                        () -> isLinkedToAllOf(links(cluster, name), survivorIds));
+                        () -> isLinkedToAllOf(links(network, name), survivorIds));
             }
-            long height = cluster.height(survivors.get(0));
-            Patience.until("blocks continue", () -> cluster.height(survivors.get(0)) >= height + 2);
-            cluster.guest("newcomer", survivors.get(1));
-            Patience.until("the newcomer has the chain", () -> cluster.height("newcomer") >= height + 2);
-            assertThat(trackerCallsNeeded(cluster, survivors.get(0))).isEqualTo(neededBefore);
+            long height = network.peer(survivors.get(0)).height();
+            Patience.until(
+                    "blocks continue", () -> network.peer(survivors.get(0)).height() >= height + 2);
+            network.peer("newcomer")
+                    .spawn("--join %s", network.peer(survivors.get(1)).capsule());
+            Patience.until(
+                    "the newcomer has the chain", () -> network.peer("newcomer").height() >= height + 2);
+            assertThat(trackerCallsNeeded(network, survivors.get(0))).isEqualTo(neededBefore);
         }
     }
 
-    private static int trackerCallsNeeded(MinerCluster cluster, String name) throws Exception {
-        return cluster.api(name)
+    private static int trackerCallsNeeded(TestNetwork network, String name) throws Exception {
+        return network.peer(name)
                 .read("/v1/discovery")
                 .path("trackerCallsNeeded")
                 .asInt();
@@ -74,9 +76,9 @@ class MostProcessesKilledIT {
         return links.size() == survivorIds.size() - 1 && survivorIds.containsAll(links);
     }
 
-    private static Set<String> links(MinerCluster cluster, String name) throws Exception {
+    private static Set<String> links(TestNetwork network, String name) throws Exception {
         Set<String> nodes = new LinkedHashSet<>();
-        for (JsonNode link : cluster.api(name).read("/v1/peers").path("peers")) {
+        for (JsonNode link : network.peer(name).read("/v1/peers").path("peers")) {
             nodes.add(link.path("node").asText());
         }
         return nodes;

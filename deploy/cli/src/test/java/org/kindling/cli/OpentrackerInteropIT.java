@@ -37,67 +37,69 @@ final class OpentrackerInteropIT {
     }
 
     private void assertStartsFrom(Function<Opentracker, String> urlOf) throws Exception {
-        try (MinerCluster cluster = new MinerCluster(directory);
-                Opentracker tracker = Opentracker.begin(directory.resolve("ot"), cluster.swarm())) {
+        try (TestNetwork network = Networks.mined(directory);
+                Opentracker tracker = Opentracker.begin(
+                        directory.resolve("ot"), InfoHash.of(network.spec().id()))) {
             String url = urlOf.apply(tracker);
-            cluster.peerWith("one", "--tracker", url, "--mine");
-            cluster.peerWith("two", "--tracker", url);
-            cluster.invited("three", invitation(cluster, url));
+            network.peer("one").spawn("--network hamlet --tracker %s --mine", url);
+            network.peer("two").spawn("--network hamlet --tracker %s", url);
+            network.peer("three").spawn("--join %s", invitation(network, url));
             for (String name : FIRST) {
                 Patience.until(
                         name + " was answered and has a link",
-                        () -> trackerState(cluster, name).matches("answered [0-3] peers?") && links(cluster, name) > 0);
+                        () -> trackerState(network, name).matches("answered [0-3] peers?") && links(network, name) > 0);
             }
 
             tracker.kill();
 
             assertThat(tracker.isAlive()).isFalse();
-            long heightAtDeath = cluster.height("one");
-            Transaction payment = cluster.payment(cluster.nextNonce("two"), 5);
-            cluster.api("two").submit(payment);
-            cluster.guest("four", "two");
+            long heightAtDeath = network.peer("one").height();
+            DevAccount account = new DevAccount(network.spec());
+            Transaction payment = account.payment(account.nextNonce(network.peer("two")), 5);
+            network.peer("two").api().submit(payment);
+            network.peer("four").spawn("--join %s", network.peer("two").capsule());
             for (String name : List.of("one", "two", "three", "four")) {
                 Patience.until(
                         name + " has " + BLOCKS + " blocks more, the payment in one of them",
-                        () -> cluster.height(name) >= heightAtDeath + BLOCKS
-                                && cluster.nextNonce(name) > payment.body().nonce());
+                        () -> network.peer(name).height() >= heightAtDeath + BLOCKS
+                                && account.nextNonce(network.peer(name))
+                                        > payment.body().nonce());
             }
         }
     }
 
     /** Starts a peer that has only the tracker, and fetches even the network spec from the peers found there. */
-    private static String invitation(MinerCluster cluster, String url) throws Exception {
-        Capsule made = Capsule.parse(
-                cluster.api("one").read("/v1/capsule").path("capsule").asText());
-        return new Capsule(cluster.network(), List.of(url), List.of(), made.vouched()).text();
+    private static String invitation(TestNetwork network, String url) throws Exception {
+        Capsule made = Capsule.parse(network.peer("one").capsule());
+        return new Capsule(network.spec().id(), List.of(url), List.of(), made.vouched()).text();
     }
 
     @Test
     void refusalOfOpentrackerIsReported() throws Exception {
         InfoHash another = InfoHash.of(new NetworkId(Hash.sha256(new byte[] {1})));
-        try (MinerCluster cluster = new MinerCluster(directory);
+        try (TestNetwork network = Networks.mined(directory);
                 Opentracker tracker = Opentracker.begin(directory.resolve("ot"), another)) {
-            cluster.peerWith("one", "--tracker", tracker.http());
-            cluster.peerWith("two", "--tracker", tracker.udp());
+            network.peer("one").spawn("--network hamlet --tracker %s", tracker.http());
+            network.peer("two").spawn("--network hamlet --tracker %s", tracker.udp());
             Patience.until(
                     "both were refused",
-                    () -> trackerState(cluster, "one").startsWith("silent")
-                            && trackerState(cluster, "two").startsWith("silent"));
+                    () -> trackerState(network, "one").startsWith("silent")
+                            && trackerState(network, "two").startsWith("silent"));
 
-            assertThat(trackerState(cluster, "one"))
+            assertThat(trackerState(network, "one"))
                     .isEqualTo("silent: refused: Requested download is not authorized for use with this tracker.");
-            assertThat(trackerState(cluster, "two")).startsWith("silent: refused: the answer is empty");
-            assertThat(Kindling.run(directory, "doctor", "--data", "one").out())
+            assertThat(trackerState(network, "two")).startsWith("silent: refused: the answer is empty");
+            assertThat(network.peer("one").run("doctor").out())
                     .contains("no help comes from the tracker", "Requested download is not authorized");
         }
     }
 
-    private static int links(MinerCluster cluster, String name) throws Exception {
-        return cluster.api(name).read("/v1/status").path("links").asInt();
+    private static int links(TestNetwork network, String name) throws Exception {
+        return network.peer(name).status().path("links").asInt();
     }
 
-    private static String trackerState(MinerCluster cluster, String name) throws Exception {
-        for (JsonNode source : cluster.api(name).read("/v1/discovery").path("sources")) {
+    private static String trackerState(TestNetwork network, String name) throws Exception {
+        for (JsonNode source : network.peer(name).read("/v1/discovery").path("sources")) {
             if (source.path("kind").asText().equals("tracker")) {
                 return source.path("state").asText();
             }

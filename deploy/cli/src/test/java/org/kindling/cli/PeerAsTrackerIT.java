@@ -19,62 +19,66 @@ class PeerAsTrackerIT {
 
     @Test
     void newPeerJoinsThroughAPeerThatServesAsTracker() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(directory)) {
-            Kindling tracker = cluster.beginTracker();
-            cluster.peer("miner");
-            Kindling keeper = cluster.peerWith("keeper", "--tracker", cluster.tracker(), "--serve-tracker", "active");
-            Patience.until("the keeper has the chain", () -> cluster.height("keeper") >= 1);
+        try (TestNetwork network = Networks.mined(directory)) {
+            Kindling tracker = network.spawnTracker();
+            network.peer("miner").spawnAsNew("--mine");
+            TestPeer keeper = network.peer("keeper")
+                    .spawn("--network hamlet --tracker %s --serve-tracker active", network.tracker());
+            Patience.until(
+                    "the keeper has the chain", () -> network.peer("keeper").height() >= 1);
             tracker.kill();
 
-            Patience.until("its invitation names it as a tracker", () -> namedAsTracker(cluster, keeper));
-            long height = cluster.height("miner");
-            cluster.peerWith("newcomer", "--tracker", url(keeper));
-            Patience.until("the newcomer follows the chain", () -> cluster.height("newcomer") > height);
+            Patience.until("its invitation names it as a tracker", () -> namedAsTracker(network, keeper));
+            long height = network.peer("miner").height();
+            network.peer("newcomer").spawn("--network hamlet --tracker %s", url(keeper));
+            Patience.until(
+                    "the newcomer follows the chain",
+                    () -> network.peer("newcomer").height() > height);
 
-            assertThat(source(cluster, "newcomer", "tracker").path("state").asText())
+            assertThat(source(network, "newcomer", "tracker").path("state").asText())
                     .startsWith("answered");
-            Patience.until("it is linked to both", () -> links(cluster, "newcomer") == 2);
-            assertThat(source(cluster, "keeper", "stand-in").path("state").asText())
+            Patience.until("it is linked to both", () -> links(network, "newcomer") == 2);
+            assertThat(source(network, "keeper", "stand-in").path("state").asText())
                     .contains("serves as tracker");
         }
     }
 
     @Test
     void standbyPeerRefusesAnnouncesWhileATrackerRuns() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(directory)) {
-            cluster.beginTracker();
-            Kindling bystander = cluster.peer("bystander");
-            cluster.peerWith("newcomer", "--tracker", url(bystander));
+        try (TestNetwork network = Networks.mined(directory)) {
+            network.spawnTracker();
+            TestPeer bystander = network.peer("bystander").spawnAsNew("--mine");
+            network.peer("newcomer").spawn("--network hamlet --tracker %s", url(bystander));
 
             Patience.until(
                     "the newcomer was refused",
-                    () -> source(cluster, "newcomer", "tracker")
+                    () -> source(network, "newcomer", "tracker")
                             .path("state")
                             .asText()
                             .startsWith("silent"));
 
-            assertThat(source(cluster, "bystander", "stand-in").path("state").asText())
+            assertThat(source(network, "bystander", "stand-in").path("state").asText())
                     .startsWith("standing by");
-            assertThat(cluster.api("bystander").read("/v1/peers").path("peers")).isEmpty();
+            assertThat(network.peer("bystander").read("/v1/peers").path("peers"))
+                    .isEmpty();
         }
     }
 
-    private static int links(MinerCluster cluster, String name) throws IOException {
-        return cluster.api(name).read("/v1/peers").path("peers").size();
+    private static int links(TestNetwork network, String name) throws IOException {
+        return network.peer(name).read("/v1/peers").path("peers").size();
     }
 
-    private static boolean namedAsTracker(MinerCluster cluster, Kindling keeper) throws Exception {
-        String capsule =
-                cluster.api("keeper").read("/v1/capsule").path("capsule").asText();
+    private static boolean namedAsTracker(TestNetwork network, TestPeer keeper) throws Exception {
+        String capsule = network.peer("keeper").capsule();
         return Capsule.parse(capsule).trackers().contains(url(keeper));
     }
 
-    private static String url(Kindling peer) throws Exception {
-        return "http://" + peer.ready().path("endpoint").asText();
+    private static String url(TestPeer peer) throws Exception {
+        return "http://" + peer.process().ready().path("endpoint").asText();
     }
 
-    private static JsonNode source(MinerCluster cluster, String name, String kind) throws IOException {
-        for (JsonNode source : cluster.api(name).read("/v1/discovery").path("sources")) {
+    private static JsonNode source(TestNetwork network, String name, String kind) throws IOException {
+        for (JsonNode source : network.peer(name).read("/v1/discovery").path("sources")) {
             if (source.path("kind").asText().equals(kind)) {
                 return source;
             }

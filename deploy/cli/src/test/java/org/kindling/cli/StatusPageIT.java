@@ -10,6 +10,8 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -44,18 +46,21 @@ final class StatusPageIT {
             ".*net::ERR_(CONNECTION_(REFUSED|RESET)|INCOMPLETE_CHUNKED_ENCODING|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED).*");
 
     @AutoClose
-    private MinerCluster cluster;
+    private TestNetwork network;
 
     @AutoClose
     private BrowserPage browserPage;
 
+    private DevAccount account;
+
     @BeforeAll
     void startThreeMiners(@TempDir Path directory) throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        cluster = new MinerCluster(directory);
-        cluster.beginTracker();
+        network = Networks.mined(directory);
+        account = new DevAccount(network.spec());
+        network.spawnTracker();
         for (String name : List.of("a", "b", "c")) {
-            cluster.peer(name);
+            network.peer(name).spawnAsNew("--mine");
         }
         browserPage = new BrowserPage();
     }
@@ -87,9 +92,9 @@ final class StatusPageIT {
     void linksAndSourcesOfPeersAreListed() throws Exception {
         Page page = open("a");
 
-        assertThat(row(page, "Links", cluster.shortNode("b"))).isVisible();
-        assertThat(row(page, "Links", cluster.shortNode("c"))).isVisible();
-        assertThat(row(page, "Ways to find peers", cluster.tracker())).containsText("tracker");
+        assertThat(row(page, "Links", shortNode("b"))).isVisible();
+        assertThat(row(page, "Links", shortNode("c"))).isVisible();
+        assertThat(row(page, "Ways to find peers", network.tracker())).containsText("tracker");
         assertThat(row(page, "Ways to find peers", "remembered peers")).isVisible();
         assertThat(page.getByText("Can the tracker be lost now?"))
                 .containsText("yes: no tracker is needed any more", ACQUAINTANCE);
@@ -111,17 +116,17 @@ final class StatusPageIT {
 
     @Test
     void waitingTransactionIsListedUntilItIsInABlock() throws Exception {
-        long nonce = cluster.nextNonce("a");
-        Transaction late = cluster.payment(nonce + 1, 25);
-        Transaction early = cluster.payment(nonce, 4);
+        long nonce = account.nextNonce(network.peer("a"));
+        Transaction late = account.payment(nonce + 1, 25);
+        Transaction early = account.payment(nonce, 4);
         Page page = open("a");
         assertThat(row(page, "Waiting transactions", "None")).isVisible();
 
-        cluster.api("b").submit(late);
+        network.peer("b").api().submit(late);
 
         Locator waiting = row(page, "Waiting transactions", late.id().hex().substring(0, 8));
         assertThat(waiting).containsText("pays 25 to ");
-        cluster.api("a").submit(early);
+        network.peer("a").api().submit(early);
         assertThat(waiting).hasCount(0);
         assertThat(row(page, "Waiting transactions", "None")).isVisible();
         assertThat(page.getByRole(AriaRole.LOG)).containsText("was handed in here");
@@ -130,8 +135,8 @@ final class StatusPageIT {
 
     @Test
     void stoppedPeerIsRemovedFromTheLinks() throws Exception {
-        Kindling neighbour = cluster.peer("passer-by");
-        String node = cluster.shortNode("passer-by");
+        TestPeer neighbour = network.peer("passer-by").spawnAsNew("--mine");
+        String node = shortNode("passer-by");
         Page page = open("a");
         assertThat(row(page, "Links", node)).isVisible();
 
@@ -139,13 +144,13 @@ final class StatusPageIT {
 
         assertThat(row(page, "Links", node)).hasCount(0);
         assertThat(page.getByRole(AriaRole.LOG)).containsText("Link with " + node + " closed");
-        assertThat(row(page, "Links", cluster.shortNode("b"))).isVisible();
+        assertThat(row(page, "Links", shortNode("b"))).isVisible();
     }
 
     @Test
     void pageReportsAStoppedPeerAndReconnects() throws Exception {
-        Kindling peer = cluster.peer("mortal");
-        String api = cluster.api("mortal").base();
+        TestPeer peer = network.peer("mortal").spawnAsNew("--mine");
+        String api = network.peer("mortal").api().base();
         Page page = open("mortal", BrowserPage.Screen.PHONE, ColorScheme.DARK);
         Locator alert = page.getByRole(AriaRole.ALERT);
         assertThat(alert).isHidden();
@@ -160,7 +165,7 @@ final class StatusPageIT {
         assertThat(page.getByRole(AriaRole.TABLE)).hasCount(4);
         assertReadableAndWithinTheScreen(page);
         picture(page, "gone-phone-dark");
-        cluster.peer("mortal", api.substring("http://".length()));
+        network.peer("mortal").spawnAsNew("--mine --api-listen " + api.substring("http://".length()));
         assertThat(alert).isHidden();
         page.waitForCondition(() -> shownHeight(page) > height && lastListedHeight(page) > height);
         assertThat(browserPage.complaints()).allMatch(LOST_CONNECTION.asMatchPredicate());
@@ -178,7 +183,7 @@ final class StatusPageIT {
 
         assertThat(pause).hasAttribute("aria-pressed", "true");
         long held = shownHeight(page);
-        Patience.until("two more blocks", () -> cluster.height("a") > held + 2);
+        Patience.until("two more blocks", () -> network.peer("a").height() > held + 2);
         assertThat(shownHeight(page)).isEqualTo(held);
         page.keyboard().press("Space");
         page.waitForCondition(() -> shownHeight(page) > held + 2);
@@ -189,8 +194,8 @@ final class StatusPageIT {
 
     @Test
     void blocksTransactionsAndAccountsCanBeFound() throws Exception {
-        Transaction payment = cluster.payment(cluster.nextNonce("a"), 7);
-        cluster.api("a").submit(payment);
+        Transaction payment = account.payment(account.nextNonce(network.peer("a")), 7);
+        network.peer("a").api().submit(payment);
         Page page = open("a");
         Locator found = page.locator("#found");
 
@@ -225,8 +230,8 @@ final class StatusPageIT {
 
     @Test
     void peersAreAddedDisconnectedAndBannedWithTheToken() throws Exception {
-        cluster.peerWith("managed");
-        String address = cluster.address("managed");
+        network.peer("managed").spawn("--network hamlet");
+        String address = "127.0.0.1:" + stored("managed", "listen.port");
         Page page = open("a");
         page.getByText("Manage peers").click();
         Locator outcome = page.locator("#done");
@@ -234,10 +239,10 @@ final class StatusPageIT {
         page.getByLabel("Address of a peer").fill(address);
         page.keyboard().press("Enter");
         assertThat(outcome).containsText("Enter the API token first");
-        page.getByLabel("API token").fill(cluster.token("a"));
+        page.getByLabel("API token").fill(stored("a", "api.token"));
         page.getByLabel("Address of a peer").press("Enter");
         assertThat(outcome).containsText(address + " is dialled now");
-        Locator link = row(page, "Links", cluster.shortNode("managed"));
+        Locator link = row(page, "Links", shortNode("managed"));
         link.getByRole(AriaRole.LINK).click();
         page.getByRole(AriaRole.BUTTON, new GetByRoleOptions().setName("Disconnect"))
                 .click();
@@ -248,6 +253,15 @@ final class StatusPageIT {
         ban.getByRole(AriaRole.BUTTON).click();
         assertThat(ban).hasCount(0);
         assertThat(outcome).containsText("is lifted");
+    }
+
+    /** As the page shows it. */
+    private String shortNode(String peer) throws IOException {
+        return network.peer(peer).status().path("node").asText().substring(0, 8);
+    }
+
+    private String stored(String peer, String file) throws IOException {
+        return Files.readString(network.peer(peer).directory().resolve(file)).strip();
     }
 
     private static Locator chart(Page page, String words) {
@@ -291,24 +305,24 @@ final class StatusPageIT {
     void textStaysSelectedWhileItsTableChanges() throws Exception {
         Page page = open("a");
         Locator table = page.locator("#sources");
-        row(page, "Ways to find peers", cluster.tracker())
-                .getByText(cluster.tracker())
+        row(page, "Ways to find peers", network.tracker())
+                .getByText(network.tracker())
                 .selectText();
         String before = table.textContent();
 
         assertThat(table).not().hasText(before);
 
-        assertThat(page.evaluate("getSelection().toString()").toString()).contains(cluster.tracker());
+        assertThat(page.evaluate("getSelection().toString()").toString()).contains(network.tracker());
     }
 
     @ParameterizedTest
     @CsvSource({"DESKTOP, LIGHT", "DESKTOP, DARK", "PHONE, LIGHT", "PHONE, DARK"})
     void pageIsReadableAndFitsTheScreen(BrowserPage.Screen screen, ColorScheme scheme) throws Exception {
         Page page = open("a", screen, scheme);
-        assertThat(row(page, "Links", cluster.shortNode("b"))).isVisible();
-        assertThat(row(page, "Links", cluster.shortNode("c"))).isVisible();
-        long nonce = cluster.nextNonce("a");
-        cluster.api("a").submit(cluster.payment(nonce + 1, 5));
+        assertThat(row(page, "Links", shortNode("b"))).isVisible();
+        assertThat(row(page, "Links", shortNode("c"))).isVisible();
+        long nonce = account.nextNonce(network.peer("a"));
+        network.peer("a").api().submit(account.payment(nonce + 1, 5));
         assertThat(row(page, "Waiting transactions", "pays 5 to ")).isVisible();
         page.getByText("Invite a newcomer").click();
         assertThat(page.getByText("kindling peer --join kindling:")).isVisible();
@@ -317,7 +331,7 @@ final class StatusPageIT {
         assertReadableAndWithinTheScreen(page);
 
         picture(page, screen + "-" + scheme);
-        cluster.api("a").submit(cluster.payment(nonce, 5));
+        network.peer("a").api().submit(account.payment(nonce, 5));
         assertThat(row(page, "Waiting transactions", "None")).isVisible();
     }
 
@@ -327,7 +341,7 @@ final class StatusPageIT {
 
     /** Opens the page of a peer and waits until it shows that the peer is ready. */
     private Page open(String peer, BrowserPage.Screen screen, ColorScheme scheme) throws Exception {
-        Page page = browserPage.open(cluster.api(peer).base(), screen, scheme);
+        Page page = browserPage.open(network.peer(peer).api().base(), screen, scheme);
         assertThat(page.getByRole(AriaRole.STATUS)).hasText("✓ Ready");
         return page;
     }

@@ -36,18 +36,21 @@ final class StatusPageInputIT {
     private static final String IMAGE = "<img src=x onerror=\"document.title='executed'\">";
 
     @AutoClose
-    private MinerCluster cluster;
+    private TestNetwork network;
 
     @AutoClose
     private BrowserPage browserPage;
 
+    private DevAccount account;
+
     @BeforeAll
     void startTwoMiners(@TempDir Path directory) throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        cluster = new MinerCluster(directory);
-        cluster.beginTracker();
-        cluster.peer("a");
-        cluster.peer("b");
+        network = Networks.mined(directory);
+        account = new DevAccount(network.spec());
+        network.spawnTracker();
+        network.peer("a").spawnAsNew("--mine");
+        network.peer("b").spawnAsNew("--mine");
         browserPage = new BrowserPage();
     }
 
@@ -58,16 +61,16 @@ final class StatusPageInputIT {
 
     @Test
     void textsOfOthersAreShownAndNeverExecuted() throws Exception {
-        long nonce = cluster.nextNonce("a");
-        Transaction payment = cluster.payment(nonce, 7);
+        long nonce = account.nextNonce(network.peer("a"));
+        Transaction payment = account.payment(nonce, 7);
         Payload reference = new PaymentReference(payment.id(), SCRIPT).inscription();
         String content = IMAGE.repeat(Payload.Inscription.BYTES_MAX / IMAGE.length());
         Transaction record =
-                cluster.transaction(nonce + 2, 1_000, new Payload.Inscription(Bytes.wrap(content.getBytes(UTF_8))));
-        cluster.api("a").submit(payment);
-        cluster.api("a").submit(cluster.transaction(nonce + 1, 7, reference));
-        cluster.api("a").submit(record);
-        cluster.api("a").ban("192.0.2.7", 60, SCRIPT);
+                account.transaction(nonce + 2, 1_000, new Payload.Inscription(Bytes.wrap(content.getBytes(UTF_8))));
+        network.peer("a").api().submit(payment);
+        network.peer("a").api().submit(account.transaction(nonce + 1, 7, reference));
+        network.peer("a").api().submit(record);
+        network.peer("a").api().ban("192.0.2.7", 60, SCRIPT);
         Page page = open(ColorScheme.LIGHT);
         Locator found = page.locator("#found");
 
@@ -131,7 +134,7 @@ final class StatusPageInputIT {
     }
 
     private Page open(ColorScheme scheme) throws Exception {
-        Page page = browserPage.open(cluster.api("a").base(), BrowserPage.Screen.DESKTOP, scheme);
+        Page page = browserPage.open(network.peer("a").api().base(), BrowserPage.Screen.DESKTOP, scheme);
         assertThat(page.getByRole(AriaRole.STATUS).first()).hasText("✓ Ready");
         return page;
     }

@@ -37,7 +37,7 @@ final class TrackerPageIT {
             "/announce?info_hash=%01%02%03%04%05%06%07%08%09%10%11%12%13%14%15%16%17%18%19%20";
 
     @AutoClose
-    private MinerCluster cluster;
+    private TestNetwork network;
 
     @AutoClose
     private BrowserPage browserPage;
@@ -47,9 +47,9 @@ final class TrackerPageIT {
     @BeforeAll
     void startTrackerAndAnnounce(@TempDir Path directory) throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-        cluster = new MinerCluster(directory);
-        tracker = cluster.beginTracker();
-        cluster.peer("a");
+        network = Networks.mined(directory);
+        tracker = network.spawnTracker();
+        network.peer("a").spawnAsNew("--mine");
         browserPage = new BrowserPage();
         for (int i = 10; i < 40; i++) {
             ask(SWARM + "&peer_id=-TR3000-abcdefghij" + i + "&port=68" + i + "&left=0");
@@ -62,7 +62,7 @@ final class TrackerPageIT {
     private void ask(String path) throws Exception {
         HttpClient.newHttpClient()
                 .send(
-                        HttpRequest.newBuilder(URI.create(cluster.tracker() + path))
+                        HttpRequest.newBuilder(URI.create(network.tracker() + path))
                                 .build(),
                         BodyHandlers.discarding());
     }
@@ -75,7 +75,7 @@ final class TrackerPageIT {
     }
 
     private Page open(BrowserPage.Screen screen, ColorScheme scheme) {
-        Page page = browserPage.open(cluster.tracker(), screen, scheme);
+        Page page = browserPage.open(network.tracker(), screen, scheme);
         assertThat(page.getByRole(AriaRole.STATUS)).hasText("✓ Open");
         return page;
     }

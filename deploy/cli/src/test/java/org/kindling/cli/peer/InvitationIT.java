@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.Kindling;
-import org.kindling.cli.MinerCluster;
+import org.kindling.cli.Networks;
+import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.tracker.Patience;
 
@@ -19,28 +20,27 @@ class InvitationIT {
 
     @Test
     void capsuleOfAPeerWithoutOutboundLinksOutlivesIt() throws Exception {
-        try (MinerCluster cluster = new MinerCluster(directory)) {
-            Kindling host = cluster.peerWith("host");
-            cluster.guest("first", "host");
-            cluster.guest("second", "host");
-            Patience.until("both called it and are known", () -> doors(cluster, "host") == 3);
-            String invitation =
-                    cluster.api("host").read("/v1/capsule").path("capsule").asText();
+        try (TestNetwork network = Networks.mined(directory)) {
+            TestPeer host = network.peer("host").spawn("--network hamlet");
+            network.peer("first").spawn("--join %s", network.peer("host").capsule());
+            network.peer("second").spawn("--join %s", network.peer("host").capsule());
+            Patience.until("both called it and are known", () -> doors(network, "host") == 3);
+            String invitation = network.peer("host").capsule();
             host.kill();
 
-            cluster.peerWith("late", "--join", invitation);
+            network.peer("late").spawn("--network hamlet --join %s", invitation);
 
-            Patience.until("the latecomer is linked to both", () -> links(cluster, "late") == 2);
+            Patience.until("the latecomer is linked to both", () -> links(network, "late") == 2);
             assertThat(Capsule.parse(invitation).trackers()).isEmpty();
         }
     }
 
-    private static int doors(MinerCluster cluster, String name) throws Exception {
-        String capsule = cluster.api(name).read("/v1/capsule").path("capsule").asText();
+    private static int doors(TestNetwork network, String name) throws Exception {
+        String capsule = network.peer(name).capsule();
         return Capsule.parse(capsule).doors().size();
     }
 
-    private static int links(MinerCluster cluster, String name) throws Exception {
-        return cluster.api(name).read("/v1/peers").path("peers").size();
+    private static int links(TestNetwork network, String name) throws Exception {
+        return network.peer(name).read("/v1/peers").path("peers").size();
     }
 }

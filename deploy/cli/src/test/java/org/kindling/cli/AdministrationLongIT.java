@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.lab.scenario.membership.ClubPlan;
 import org.kindling.peer.lab.scenario.membership.ClubStep;
+import org.kindling.protocol.Slug;
 
 /** The lab's random administration, with real processes and the real commands. A failure keeps the logs. */
 @Tag("long")
@@ -16,6 +17,8 @@ final class AdministrationLongIT {
     private static final int OPERATIONS = Integer.getInteger("kindling.operations", 100);
     private static final long SEED = Long.getLong("kindling.seed", 1);
     private static final String SLOT = System.getProperty("kindling.slot", "1s");
+
+    private static final int FOUNDERS_MAX = 4;
 
     /** Steps without a candidate do not count. */
     private static final int STEPS_PER_OPERATION = 10;
@@ -28,8 +31,11 @@ final class AdministrationLongIT {
         ClubPlan plan = ClubPlan.draw(SEED, OPERATIONS * STEPS_PER_OPERATION);
         System.out.println("seed " + SEED + " in " + directory);
         int done = 0;
-        try (ClubMachines machines = new ClubMachines(directory)) {
-            ProcessClub club = new ProcessClub(directory, machines, plan, SLOT);
+        String rules = "--profile " + Slug.of(plan.access()) + " --rules 1 --slot " + SLOT + " --admins "
+                + plan.admins() + " --validators " + Math.min(plan.validators(), FOUNDERS_MAX);
+        try (TestNetwork network = TestNetwork.found(directory, "club", rules)) {
+            network.startTracker();
+            ClubSteps club = new ClubSteps(network, plan);
             boolean isChecked = true;
 
             for (ClubStep step : plan.steps()) {

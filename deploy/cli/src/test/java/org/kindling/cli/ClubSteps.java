@@ -14,15 +14,14 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.kindling.cli.ClubMachines.Machine;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.lab.scenario.membership.ClubPlan;
 import org.kindling.peer.lab.scenario.membership.ClubStep;
@@ -35,14 +34,17 @@ import org.kindling.tracker.Patience;
  * <p>A validator is switched off, or loses its data, only while enough others run. Splits and wrong clocks are left to
  * the lab, because they need privileges.
  */
-final class ProcessClub {
+final class ClubSteps {
     private static final int RUNNING_MAX = 7;
-    private static final int FOUNDERS_MAX = 4;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
-    private final ClubMachines machines;
+    private final TestNetwork network;
     private final ClubPlan plan;
+
+    /** The options with which each peer starts. */
+    private final Map<TestPeer, String> machines = new LinkedHashMap<>();
 
     /** The wallets and data directories that can sign, by their keys. */
     private final Map<String, Path> signers = new LinkedHashMap<>();
@@ -58,35 +60,23 @@ final class ProcessClub {
     private List<String> lastDecision = List.of();
     private int files;
 
-    ProcessClub(Path directory, ClubMachines machines, ClubPlan plan, String slot) throws Exception {
-        this.directory = directory;
-        this.machines = machines;
+    /** Starts the first validators of a network that was founded as {@code club} for this plan. */
+    ClubSteps(TestNetwork network, ClubPlan plan) throws Exception {
+        this.directory = network.directory();
+        this.network = network;
         this.plan = plan;
         Path club = directory.resolve("club");
-        int founders = Math.min(plan.validators(), FOUNDERS_MAX);
-        String profile = plan.access().name().toLowerCase(Locale.ROOT);
-        require(words(
-                "network create club --profile",
-                profile,
-                "--rules 1 --slot",
-                slot,
-                "--validators",
-                founders,
-                "--admins",
-                plan.admins(),
-                "--out",
-                club));
         signer(club.resolve("founder.wallet"));
         for (int i = 2; i <= plan.admins(); i++) {
             signer(club.resolve("admin-" + i + ".wallet"));
         }
-        List<Machine> first = new ArrayList<>();
-        for (int i = 1; i <= founders; i++) {
+        List<TestPeer> first = new ArrayList<>();
+        for (int i = 1; i <= network.spec().voting().founders().size(); i++) {
             Path wallet = club.resolve("validator-" + i + ".wallet");
             signer(wallet);
-            first.add(machines.add(Optional.of(wallet), "--network", club.toString()));
+            first.add(add("--network ~/club"));
         }
-        for (Machine machine : first) {
+        for (TestPeer machine : first) {
             awaitMembership(machine);
         }
         awaitFinality();
@@ -119,14 +109,10 @@ final class ProcessClub {
             case REPEAT -> !lastDecision.isEmpty() && decide(step, lastDecision.toArray(String[]::new));
             case WRITE -> with(step.place(places()), this::write);
             case WRITE_WITH_GAP -> with(step.place(places()), this::writeWithGap);
-            case STRANGER ->
-                hasRoom()
-                        && staysOut(
-                                "--network",
-                                directory.resolve("club/network.spec").toString());
+            case STRANGER -> hasRoom() && staysOut("--network ~/club/network.spec");
             case STOP -> with(step.target(dispensable()), this::stop);
             case START -> with(step.target(stopped()), machine -> hasRoom() && start(machine));
-            case RESTART -> with(step.target(machines.running()), this::start);
+            case RESTART -> with(step.target(network.running()), this::start);
             case LOSE_DISK -> with(step.target(replaceable()), this::loseDisk);
             case RESTORE_BACKUP -> with(step.target(replaceable()), this::restore);
             case HEAL -> heal();
@@ -155,17 +141,24 @@ final class ProcessClub {
             readMembers();
             return members.values().stream().allMatch(this::isSettled);
         });
-        long height = machines.leader().read("/v1/head").path("height").asLong();
-        for (Machine machine : places()) {
-            Patience.until(
-                    "a block above " + height + " is final at " + machine,
-                    () -> machine.read("/v1/finality").at("/final/height").asLong() > height);
+        long height = leader().height();
+        for (TestPeer machine : places()) {
+            Patience.until("a block above " + height + " is final at " + machine, () -> machine.finalHeight() > height);
         }
     }
 
+    /** The running peer with the longest chain. */
+    private TestPeer leader() throws IOException {
+        TestPeer leader = network.running().get(0);
+        for (TestPeer machine : network.running()) {
+            leader = machine.height() > leader.height() ? machine : leader;
+        }
+        return leader;
+    }
+
     private boolean hasEnded(String id) throws IOException {
-        for (Machine machine : machines.running()) {
-            String status = Kindling.api(machine.data)
+        for (TestPeer machine : network.running()) {
+            String status = machine.api()
                     .find("/v1/txs/" + id)
                     .map(known -> known.path("status").asText())
                     .orElse("");
@@ -179,16 +172,15 @@ final class ProcessClub {
     private boolean isSettled(JsonNode member) {
         String key = member.path("key").asText();
         boolean isValidator = role(key).equals("validator");
-        boolean runs = machines.running().stream()
-                .anyMatch(machine -> machine.validatorKey().equals(key));
+        boolean runs = network.running().stream()
+                .anyMatch(machine -> validatorKey(machine).equals(key));
         return member.path("countsAsValidator").asBoolean() == isValidator
                 && (!isValidator || member.path("voting").asBoolean() == runs);
     }
 
     private void readMembers() throws IOException {
         members = new LinkedHashMap<>();
-        machines.leader()
-                .read("/v1/members")
+        leader().read("/v1/members")
                 .path("members")
                 .forEach(member -> members.put(member.path("key").asText(), member));
     }
@@ -206,8 +198,8 @@ final class ProcessClub {
     }
 
     /** The running members that are not about to change. */
-    private List<Machine> places() {
-        return machines.running().stream()
+    private List<TestPeer> places() {
+        return network.running().stream()
                 .filter(machine -> !role(machine.key()).equals("none") && !changing.contains(machine.key()))
                 .toList();
     }
@@ -226,7 +218,7 @@ final class ProcessClub {
     /** Gives a command, and lets further administrators approve its result until it is complete. */
     private Optional<JsonNode> approved(ClubStep step, String command, String result, List<String> arguments)
             throws IOException {
-        Path place = step.place(places()).orElseThrow().data;
+        Path place = step.place(places()).orElseThrow().directory();
         List<String> next = arguments;
         for (Path admin : admins()) {
             Optional<JsonNode> answer = run(words(command, next, "--admin-key", admin, "--data", place));
@@ -284,52 +276,51 @@ final class ProcessClub {
         if (!transactions.isEmpty()) {
             awaitFinality();
         }
-        JsonNode known = machines.leader()
-                .read("/v1/members/" + invitation.path("invitation").asText());
+        JsonNode known =
+                leader().read("/v1/members/" + invitation.path("invitation").asText());
         boolean isOpen = !known.path("withdrawn").asBoolean()
                 && known.path("admitted").asInt() < invitation.path("uses").asInt();
         for (JsonNode admin : invitation.path("approvedBy")) {
             isOpen &= role(admin.asText()).equals("admin");
         }
-        String file = invitation.path("file").asText();
+        String file = "'" + invitation.path("file").asText() + "'";
         if (!isOpen) {
-            return staysOut("--network", directory.resolve("club/network.spec").toString(), "--join", file);
+            return staysOut("--network ~/club/network.spec --join " + file);
         }
-        awaitMembership(machines.add(Optional.empty(), "--join", file));
+        awaitMembership(add("--join " + file));
         return true;
     }
 
-    private void awaitMembership(Machine machine) throws IOException {
+    private void awaitMembership(TestPeer machine) throws IOException {
         Patience.until(machine + " is a member", () -> {
             readMembers();
             return !role(machine.key()).equals("none");
         });
-        signers.put(machine.key(), machine.data);
-        require(words("backup --data", machine.data, machine.backup()));
+        signers.put(machine.key(), machine.directory());
+        require(words("backup --data", machine.directory(), backup(machine)));
     }
 
-    private boolean staysOut(String... options) throws Exception {
-        Machine stranger = machines.add(Optional.empty(), options);
+    private boolean staysOut(String options) throws Exception {
+        TestPeer stranger = add(options);
         awaitFinality();
         readMembers();
         assertThat(role(stranger.key())).as("role of %s", stranger).isEqualTo("none");
         if (plan.access() == MembershipRules.Access.PRIVATE) {
-            assertThat(stranger.read("/v1/head").path("height").asLong())
-                    .as("blocks of %s", stranger)
-                    .isZero();
+            assertThat(stranger.height()).as("blocks of %s", stranger).isZero();
         }
         stranger.kill();
         return true;
     }
 
-    private boolean write(Machine machine) throws IOException {
-        JsonNode sent = require(words("wallet send", machine.data, "--record", minutes(), "--data", machine.data));
+    private boolean write(TestPeer machine) throws IOException {
+        JsonNode sent = require(
+                words("wallet send", machine.directory(), "--record", minutes(), "--data", machine.directory()));
         transactions.add(sent.path("id").asText());
         return true;
     }
 
-    private boolean writeWithGap(Machine machine) throws IOException {
-        run(words("wallet send", newWallet(), "--record", minutes(), "--nonce 1 --data", machine.data));
+    private boolean writeWithGap(TestPeer machine) throws IOException {
+        run(words("wallet send", newWallet(), "--record", minutes(), "--nonce 1 --data", machine.directory()));
         return true;
     }
 
@@ -356,78 +347,102 @@ final class ProcessClub {
 
     /** Switches a machine off if there are too many: one that is no member, or else one that is no validator. */
     private boolean hasRoom() {
-        if (machines.running().size() < RUNNING_MAX) {
+        if (network.running().size() < RUNNING_MAX) {
             return true;
         }
-        Optional<Machine> spare = Stream.<Predicate<Machine>>of(
+        Optional<TestPeer> spare = Stream.<Predicate<TestPeer>>of(
                         machine -> role(machine.key()).equals("none"), machine -> true)
-                .flatMap(preferred -> machines.running().stream().filter(preferred))
+                .flatMap(preferred -> network.running().stream().filter(preferred))
                 .filter(machine -> !votes(machine) && transactions.isEmpty())
                 .findFirst();
-        spare.ifPresent(Machine::kill);
+        spare.ifPresent(TestPeer::kill);
         return spare.isPresent();
     }
 
-    private boolean votes(Machine machine) {
-        return role(machine.validatorKey()).equals("validator");
+    private TestPeer add(String options) throws Exception {
+        TestPeer machine = network.peer(machines.size() + 1);
+        machines.put(machine, options + " --tracker " + network.tracker());
+        return machine.spawn(machines.get(machine));
+    }
+
+    private String validatorKey(TestPeer machine) {
+        return machine.wallet().map(network::key).orElseGet(machine::key);
+    }
+
+    private boolean votes(TestPeer machine) {
+        return role(validatorKey(machine)).equals("validator");
     }
 
     /** The running machines without which blocks still become final. */
-    private List<Machine> dispensable() {
+    private List<TestPeer> dispensable() {
         long appointed = members.keySet().stream()
                 .filter(key -> role(key).equals("validator"))
                 .count();
-        boolean isOneSpare = machines.running().stream().filter(this::votes).count() > Forecast.needed((int) appointed);
-        return machines.running().stream()
+        boolean isOneSpare = network.running().stream().filter(this::votes).count() > Forecast.needed((int) appointed);
+        return network.running().stream()
                 .filter(machine -> isOneSpare || !votes(machine))
                 .toList();
     }
 
     /** The members that can fetch their blocks again. */
-    private List<Machine> replaceable() {
+    private List<TestPeer> replaceable() {
         return dispensable().stream().filter(places()::contains).toList();
     }
 
     /** Validators first. */
-    private List<Machine> stopped() {
-        return machines.all()
+    private List<TestPeer> stopped() {
+        return machines.keySet().stream()
                 .filter(machine -> !machine.isRunning() && signers.containsKey(machine.key()))
                 .sorted(Comparator.comparing(machine -> !votes(machine)))
                 .toList();
     }
 
-    private boolean stop(Machine machine) {
+    private boolean stop(TestPeer machine) {
         System.out.println("  stops " + machine);
         machine.kill();
         return true;
     }
 
-    private boolean start(Machine machine) throws Exception {
+    private boolean start(TestPeer machine) throws Exception {
         System.out.println("  starts " + machine);
         machine.kill();
-        machine.start();
+        machine.spawn(machines.get(machine));
         return true;
     }
 
-    private boolean loseDisk(Machine machine) throws Exception {
+    /** Leaves only the node key. */
+    private boolean loseDisk(TestPeer machine) throws Exception {
         machine.kill();
-        machine.loseDisk();
+        Path lost = setAside(machine);
+        PrivateFiles.createDirectory(machine.directory());
+        Files.move(lost.resolve("node.key"), machine.directory().resolve("node.key"));
         return start(machine);
     }
 
-    private boolean restore(Machine machine) throws Exception {
-        if (!Files.exists(machine.backup())) {
+    private boolean restore(TestPeer machine) throws Exception {
+        if (!Files.exists(backup(machine))) {
             return false;
         }
         machine.kill();
-        machine.restore();
+        setAside(machine);
+        Files.move(backup(machine), machine.directory());
         return start(machine);
+    }
+
+    private Path backup(TestPeer machine) {
+        return directory.resolve(machine + "-backup");
+    }
+
+    private Path setAside(TestPeer machine) throws IOException {
+        return Files.move(
+                machine.directory(),
+                Files.createTempDirectory(directory, "lost-").resolve(machine.toString()));
     }
 
     private boolean heal() throws Exception {
         boolean isAnyStarted = false;
-        for (Machine machine : stopped()) {
-            if (votes(machine) ? hasRoom() : machines.running().size() < RUNNING_MAX) {
+        for (TestPeer machine : stopped()) {
+            if (votes(machine) ? hasRoom() : network.running().size() < RUNNING_MAX) {
                 isAnyStarted = start(machine);
             }
         }

@@ -21,23 +21,23 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1);
         List<Integer> right = List.of(2, 3);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(4);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, directory, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(1);
-            cluster.makesNewBlocksFinal(4);
+                TestNetwork network = Networks.validators(namespaces, 4, directory, "--slot 1s")) {
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(4).awaitNewFinalBlock();
             namespaces.split(left, right);
-            cluster.isStalled(1);
-            cluster.isStalled(4);
-            long before = cluster.finalHeight(1);
-            long height = cluster.height(4);
-            Patience.until("blocks continue", () -> cluster.height(4) >= height + 5);
-            assertThat(cluster.finalHeight(4)).isEqualTo(before);
+            network.peer(1).awaitStall();
+            network.peer(4).awaitStall();
+            long before = network.peer(1).finalHeight();
+            long height = network.peer(4).height();
+            Patience.until("blocks continue", () -> network.peer(4).height() >= height + 5);
+            assertThat(network.peer(4).finalHeight()).isEqualTo(before);
 
             namespaces.join(left, right);
             for (int number = 1; number <= 4; number++) {
-                cluster.makesNewBlocksFinal(number);
+                network.peer(number).awaitNewFinalBlock();
             }
 
-            assertThat(cluster.story()).doesNotContain("conflict", "guilty-validator");
+            assertThat(network.story()).doesNotContain("conflict", "guilty-validator");
         }
     }
 
@@ -50,22 +50,22 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1);
         List<Integer> right = List.of(2, 3, 4);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(5);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, directory, "--slot", "1s")) {
-            introduceCopy(cluster, 1, 5);
+                TestNetwork network = Networks.validators(namespaces, 4, directory, "--slot 1s")) {
+            introduceCopy(network, 1, 5);
             namespaces.split(left, right);
-            cluster.beginAgain(5, "--take-over");
-            cluster.makesNewBlocksFinal(3);
-            long height = cluster.finalHeight(3);
-            String block = cluster.block(3, height);
+            network.peer(5).spawn("--take-over");
+            network.peer(3).awaitNewFinalBlock();
+            long height = network.peer(3).finalHeight();
+            String block = network.peer(3).block(height);
 
             namespaces.join(left, right);
             Patience.until(
                     "its stake is removed",
-                    () -> cluster.finality(2).path("validatorCount").asInt() == 3);
-            cluster.makesNewBlocksFinal(2);
+                    () -> network.peer(2).finality().path("validatorCount").asInt() == 3);
+            network.peer(2).awaitNewFinalBlock();
 
-            assertThat(cluster.block(2, height)).isEqualTo(block);
-            assertThat(cluster.story()).contains("guilty-validator").doesNotContain("conflict");
+            assertThat(network.peer(2).block(height)).isEqualTo(block);
+            assertThat(network.story()).contains("guilty-validator").doesNotContain("conflict");
         }
     }
 
@@ -78,16 +78,16 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1, 2);
         List<Integer> right = List.of(3, 4, 5);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(6);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 4, directory, "--slot", "1s")) {
-            introduceCopy(cluster, 2, 5);
-            introduceCopy(cluster, 3, 6);
+                TestNetwork network = Networks.validators(namespaces, 4, directory, "--slot 1s")) {
+            introduceCopy(network, 2, 5);
+            introduceCopy(network, 3, 6);
             namespaces.split(left, right);
-            cluster.beginAgain(5, "--take-over");
-            cluster.beginAgain(6, "--take-over");
+            network.peer(5).spawn("--take-over");
+            network.peer(6).spawn("--take-over");
 
-            assertBothPartitionsFinaliseConflictingBlocks(cluster, () -> namespaces.join(left, right));
+            assertBothPartitionsFinaliseConflictingBlocks(network, () -> namespaces.join(left, right));
 
-            assertThat(cluster.story()).contains("guilty-validator");
+            assertThat(network.story()).contains("guilty-validator");
         }
     }
 
@@ -96,14 +96,14 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1);
         List<Integer> right = List.of(2, 3);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(4);
-                ValidatorCluster cluster =
-                        ValidatorCluster.on(namespaces, 4, directory, "--slot", "500ms", "--when-stalled", "leak")) {
-            cluster.makesNewBlocksFinal(1);
+                TestNetwork network =
+                        Networks.validators(namespaces, 4, directory, "--slot 500ms --when-stalled leak")) {
+            network.peer(1).awaitNewFinalBlock();
             namespaces.split(left, right);
 
-            assertBothPartitionsFinaliseConflictingBlocks(cluster, () -> namespaces.join(left, right));
+            assertBothPartitionsFinaliseConflictingBlocks(network, () -> namespaces.join(left, right));
 
-            assertThat(cluster.story()).doesNotContain("guilty-validator");
+            assertThat(network.story()).doesNotContain("guilty-validator");
         }
     }
 
@@ -113,24 +113,24 @@ final class CutNetworkIT {
         void run() throws Exception;
     }
 
-    private static void assertBothPartitionsFinaliseConflictingBlocks(ValidatorCluster cluster, Reconnection reunion)
+    private static void assertBothPartitionsFinaliseConflictingBlocks(TestNetwork network, Reconnection reunion)
             throws Exception {
-        cluster.makesNewBlocksFinal(1);
-        cluster.makesNewBlocksFinal(4);
-        long height = Math.min(cluster.finalHeight(1), cluster.finalHeight(4));
-        String left = cluster.block(1, height);
-        String right = cluster.block(4, height);
+        network.peer(1).awaitNewFinalBlock();
+        network.peer(4).awaitNewFinalBlock();
+        long height = Math.min(network.peer(1).finalHeight(), network.peer(4).finalHeight());
+        String left = network.peer(1).block(height);
+        String right = network.peer(4).block(height);
         assertThat(left).isNotEqualTo(right);
 
         reunion.run();
         for (int number : List.of(1, 4)) {
             Patience.until(
                     "validator " + number + " notices the conflict",
-                    () -> cluster.finality(number).path("state").asText().equals("conflict"));
+                    () -> network.peer(number).finality().path("state").asText().equals("conflict"));
         }
 
-        assertThat(cluster.block(1, height)).isEqualTo(left);
-        assertThat(cluster.block(4, height)).isEqualTo(right);
+        assertThat(network.peer(1).block(height)).isEqualTo(left);
+        assertThat(network.peer(4).block(height)).isEqualTo(right);
     }
 
     /** Of seven validators two are lost and one is isolated; the four others return with a heavier branch. */
@@ -139,26 +139,26 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0);
         List<Integer> right = List.of(1, 2, 3, 4);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(7);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 7, directory, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(1);
-            cluster.kill(6);
-            cluster.kill(7);
+                TestNetwork network = Networks.validators(namespaces, 7, directory, "--slot 1s")) {
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(6).kill();
+            network.peer(7).kill();
             namespaces.split(left, right);
-            cluster.isStalled(1);
-            long last = cluster.finalHeight(1);
-            Patience.until("blocks continue", () -> cluster.height(1) >= last + 10);
-            String blockBefore = cluster.block(1, last);
-            String lost = cluster.block(1, last + 5);
-            assertThat(cluster.api(1).read("/v1/head").path("backing").asDouble())
+            network.peer(1).awaitStall();
+            long last = network.peer(1).finalHeight();
+            Patience.until("blocks continue", () -> network.peer(1).height() >= last + 10);
+            String blockBefore = network.peer(1).block(last);
+            String lost = network.peer(1).block(last + 5);
+            assertThat(network.peer(1).read("/v1/head").path("backing").asDouble())
                     .as("backing of the block")
                     .isLessThan(0.5);
 
             namespaces.join(left, right);
-            cluster.makesNewBlocksFinal(1);
+            network.peer(1).awaitNewFinalBlock();
 
-            assertThat(cluster.block(1, last)).isEqualTo(blockBefore);
-            assertThat(cluster.block(1, last + 5)).isNotEqualTo(lost);
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "conflict");
+            assertThat(network.peer(1).block(last)).isEqualTo(blockBefore);
+            assertThat(network.peer(1).block(last + 5)).isNotEqualTo(lost);
+            assertThat(network.story()).doesNotContain("guilty-validator", "conflict");
         }
     }
 
@@ -168,38 +168,38 @@ final class CutNetworkIT {
         List<Integer> left = List.of(0, 1, 2, 3);
         List<Integer> right = List.of(4, 5, 6);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(7);
-                ValidatorCluster cluster =
-                        ValidatorCluster.on(namespaces, 4, directory, "--consensus", "pow", "--interval", "1")) {
-            cluster.kill(1);
-            cluster.beginAgain(1, "--mine");
+                TestNetwork network = Networks.validators(namespaces, 4, directory, "--consensus pow --interval 1")) {
+            network.peer(1).kill();
+            network.peer(1).spawn("--mine");
             for (int number = 5; number <= 7; number++) {
-                cluster.joinToMine(number);
+                network.peer(number).spawnAsNew("--mine");
             }
-            cluster.makesNewBlocksFinal(5);
+            network.peer(5).awaitNewFinalBlock();
             namespaces.split(left, right);
-            long begin = cluster.height(5);
-            cluster.makesNewBlocksFinal(1);
-            long last = cluster.finalHeight(1);
-            String blockBefore = cluster.block(1, last);
+            long begin = network.peer(5).height();
+            network.peer(1).awaitNewFinalBlock();
+            long last = network.peer(1).finalHeight();
+            String blockBefore = network.peer(1).block(last);
             Patience.until(
                     "they are ahead",
-                    () -> cluster.height(5) > begin + 10 && cluster.height(5) > cluster.height(1) + 5);
-            assertThat(cluster.block(5, last)).isNotEqualTo(blockBefore);
+                    () -> network.peer(5).height() > begin + 10
+                            && network.peer(5).height() > network.peer(1).height() + 5);
+            assertThat(network.peer(5).block(last)).isNotEqualTo(blockBefore);
 
             namespaces.join(left, right);
-            cluster.makesNewBlocksFinal(5);
+            network.peer(5).awaitNewFinalBlock();
 
-            assertThat(cluster.block(1, last)).isEqualTo(blockBefore);
-            assertThat(cluster.block(5, last)).isEqualTo(blockBefore);
-            assertThat(cluster.story()).doesNotContain("conflict");
+            assertThat(network.peer(1).block(last)).isEqualTo(blockBefore);
+            assertThat(network.peer(5).block(last)).isEqualTo(blockBefore);
+            assertThat(network.story()).doesNotContain("conflict");
         }
     }
 
     /** Lets a copy of this validator's key discover the other peers; it stops before it could vote. */
-    private static void introduceCopy(ValidatorCluster cluster, int of, int copy) throws Exception {
-        cluster.copyKey(of, copy);
-        cluster.join(copy);
-        cluster.makesNewBlocksFinal(copy);
-        cluster.kill(copy);
+    private static void introduceCopy(TestNetwork network, int of, int copy) throws Exception {
+        network.shell("cp -a " + network.validator(of) + " " + network.validator(copy));
+        network.peer(copy).spawnAsNew();
+        network.peer(copy).awaitNewFinalBlock();
+        network.peer(copy).kill();
     }
 }

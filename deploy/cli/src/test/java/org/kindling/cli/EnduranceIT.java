@@ -73,51 +73,51 @@ final class EnduranceIT {
 
     @Test
     void noAcknowledgedPaymentIsLostAndMemoryAndStartTimeStayConstant() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(
-                VALIDATORS, directory, "--slot", "500ms", "--dev-accounts", Integer.toString(PEERS))) {
+        try (TestNetwork network = Networks.validators(VALIDATORS, directory, "--slot 500ms --dev-accounts " + PEERS)) {
             for (int number = VALIDATORS + 1; number <= PEERS; number++) {
-                cluster.follow(number);
+                network.peer(number).spawnAsNew();
             }
-            try (SteadyPayments payments = new SteadyPayments(cluster, directory.resolve("village"), PEERS)) {
-                agree(cluster, payments);
-                backUp(cluster);
+            try (SteadyPayments payments = new SteadyPayments(network, PEERS)) {
+                agree(network, payments);
+                backUp(network);
                 long end = System.nanoTime() + DURATION.toNanos();
                 int faults = 0;
                 while (System.nanoTime() < end) {
-                    cause(Fault.values()[faults % Fault.values().length], cluster, payments);
+                    cause(Fault.values()[faults % Fault.values().length], network, payments);
                     faults++;
-                    agree(cluster, payments);
-                    growth.measure(cluster, 1 + random.nextInt(PEERS));
+                    agree(network, payments);
+                    growth.measure(network, 1 + random.nextInt(PEERS));
                 }
                 System.out.println(faults + " faults, " + payments.count() + " payments");
-                long height = cluster.height(1);
-                cluster.follow(NEWCOMER);
+                long height = network.peer(1).height();
+                network.peer(NEWCOMER).spawnAsNew();
                 Patience.until(
-                        "block " + height + " is final at the newcomer", () -> cluster.finalHeight(NEWCOMER) >= height);
+                        "block " + height + " is final at the newcomer",
+                        () -> network.peer(NEWCOMER).finalHeight() >= height);
                 payments.areInTheLedgerOnce(NEWCOMER);
             }
-            assertThat(cluster.finality(1).path("validatorCount").asInt())
+            assertThat(network.peer(1).finality().path("validatorCount").asInt())
                     .as("validators that were not slashed")
                     .isEqualTo(VALIDATORS);
         }
         growth.assertNone();
     }
 
-    private void cause(Fault fault, ValidatorCluster cluster, SteadyPayments payments) throws Exception {
+    private void cause(Fault fault, TestNetwork network, SteadyPayments payments) throws Exception {
         int number = 1 + random.nextInt(PEERS - 1);
         System.out.println(fault + (fault == Fault.ONE_KILLED || fault == Fault.RESTORED ? " " + number : ""));
         pass();
         switch (fault) {
             case ONE_KILLED -> {
-                cluster.kill(number);
+                network.peer(number).kill();
                 pass();
-                cluster.restart(List.of(number));
+                network.peer(number).spawnAsNew();
             }
             case ALL_KILLED -> {
-                all().forEach(cluster::kill);
-                cluster.restart(all());
+                network.running().forEach(TestPeer::kill);
+                Networks.spawnTogether(network, all());
             }
-            case RESTORED -> restore(number, cluster, payments);
+            case RESTORED -> restore(number, network, payments);
             case DISK_FULL -> {
                 if (isRoot) {
                     Path ballast = smallDisk().resolve("ballast");
@@ -133,28 +133,28 @@ final class EnduranceIT {
      * Replaces the disk of a peer by a backup from an earlier fault, once all payments that it has acknowledged are on
      * other disks, too.
      */
-    private void restore(int number, ValidatorCluster cluster, SteadyPayments payments) throws Exception {
+    private void restore(int number, TestNetwork network, SteadyPayments payments) throws Exception {
         payments.pause(number);
         payments.areFinalAt(1 + number % PEERS);
-        cluster.kill(number);
-        cluster.restore(number);
-        cluster.restart(List.of(number));
-        cluster.makesNewBlocksFinal(number);
+        network.peer(number).kill();
+        network.peer(number).restoreDisk();
+        network.peer(number).spawnAsNew();
+        network.peer(number).awaitNewFinalBlock();
         payments.resume(number);
-        backUp(cluster);
+        backUp(network);
     }
 
-    private static void backUp(ValidatorCluster cluster) throws Exception {
+    private static void backUp(TestNetwork network) throws Exception {
         for (int number : all()) {
             if (number != SMALL_DISK) {
-                cluster.backUp(number);
+                network.peer(number).copyDisk();
             }
         }
     }
 
     /** All peers have the same new final block, and one of them has all acknowledged payments. */
-    private void agree(ValidatorCluster cluster, SteadyPayments payments) throws Exception {
-        cluster.agreeOnNewFinalBlock();
+    private void agree(TestNetwork network, SteadyPayments payments) throws Exception {
+        network.agreeOnNewFinalBlock();
         payments.areFinalAt(1 + random.nextInt(PEERS));
     }
 
@@ -170,7 +170,7 @@ final class EnduranceIT {
     // ------------------------------------------------------------------ small disk
 
     private Path smallDisk() {
-        return directory.resolve(ValidatorCluster.home(SMALL_DISK));
+        return directory.resolve("peer-" + SMALL_DISK);
     }
 
     private static void fill(Path ballast) throws IOException {

@@ -41,13 +41,13 @@ final class Growth {
     }
 
     /** Measures a running peer, then kills it and measures its start. */
-    void measure(ValidatorCluster cluster, int number) throws Exception {
-        long height = cluster.height(number);
-        double memory = residentMib(cluster.process(number).pid());
-        cluster.kill(number);
-        double disk = mib(cluster.sizeOf(number));
-        cluster.restart(List.of(number));
-        Duration start = ProcessHandle.of(cluster.process(number).pid())
+    void measure(TestNetwork network, int number) throws Exception {
+        long height = network.peer(number).height();
+        double memory = residentMib(network.peer(number).process().pid());
+        network.peer(number).kill();
+        double disk = mib(bytesIn(network.peer(number).directory()));
+        network.peer(number).spawnAsNew();
+        Duration start = ProcessHandle.of(network.peer(number).process().pid())
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow();
         add(new Measurement(height, number, memory, disk, start.toMillis() / 1e3));
@@ -100,6 +100,14 @@ final class Growth {
                 .findFirst()
                 .orElseThrow();
         return Long.parseLong(resident.replaceAll("[^0-9]", "")) / 1024.0;
+    }
+
+    private static long bytesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
     }
 
     private static double mib(long bytes) {

@@ -41,23 +41,23 @@ final class KilledValidatorsIT {
     private void killRepeatedly(int rounds) throws Exception {
         SplittableRandom random = new SplittableRandom(rounds);
         List<Integer> all = IntStream.rangeClosed(1, VALIDATORS).boxed().toList();
-        try (ValidatorCluster cluster = ValidatorCluster.of(
-                        VALIDATORS, directory, "--slot", "500ms", "--dev-accounts", Integer.toString(VALIDATORS));
-                SteadyPayments payments = new SteadyPayments(cluster, directory.resolve("village"), VALIDATORS)) {
+        try (TestNetwork network =
+                        Networks.validators(VALIDATORS, directory, "--slot 500ms --dev-accounts " + VALIDATORS);
+                SteadyPayments payments = new SteadyPayments(network, VALIDATORS)) {
             for (int round = 1; round <= rounds; round++) {
                 List<Integer> killed = round % ALL_EVERY == 0 ? all : List.of(1 + random.nextInt(VALIDATORS));
                 new CountDownLatch(1).await(random.nextInt(PAUSE_MILLIS_MAX), TimeUnit.MILLISECONDS);
-                killed.forEach(cluster::kill);
-                cluster.restart(killed);
+                killed.forEach(number -> network.peer(number).kill());
+                Networks.spawnTogether(network, killed);
                 if (round % CHECK_EVERY == 0 || round == rounds) {
-                    cluster.agreeOnNewFinalBlock();
+                    network.agreeOnNewFinalBlock();
                     payments.areFinalAt(1 + random.nextInt(VALIDATORS));
                     System.out.println(round + " rounds, " + payments.count() + " payments");
                 }
             }
             payments.areInTheLedgerOnce(1 + random.nextInt(VALIDATORS));
             assertThat(payments.count()).as("acknowledged payments").isPositive();
-            assertThat(cluster.finality(1).path("validatorCount").asInt())
+            assertThat(network.peer(1).finality().path("validatorCount").asInt())
                     .as("validators that were not slashed")
                     .isEqualTo(VALIDATORS);
         }

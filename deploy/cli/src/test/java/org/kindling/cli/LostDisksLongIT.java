@@ -27,48 +27,47 @@ final class LostDisksLongIT {
     @Test
     void noKeyIsSlashedAndAllValidatorsVoteAgain() throws Exception {
         SplittableRandom random = new SplittableRandom(SEED);
-        try (ValidatorCluster cluster = ValidatorCluster.of(VALIDATORS, directory, "--slot", "500ms")) {
-            cluster.makesNewBlocksFinal(1);
+        try (TestNetwork network = Networks.validators(VALIDATORS, directory, "--slot 500ms")) {
+            network.peer(1).awaitNewFinalBlock();
             for (int number = 1; number <= VALIDATORS; number++) {
-                cluster.backUp(number);
+                network.peer(number).copyDisk();
             }
             for (int i = 1; i <= CASES; i++) {
                 int number = 1 + random.nextInt(VALIDATORS);
                 int other = 1 + number % VALIDATORS;
                 boolean isRestored = random.nextBoolean();
                 String what = "case " + i + ", validator " + number + (isRestored ? " restored" : " on a new disk");
-                cluster.kill(number);
+                network.peer(number).kill();
                 if (random.nextBoolean()) {
-                    cluster.makesNewBlocksFinal(other);
+                    network.peer(other).awaitNewFinalBlock();
                 }
                 if (isRestored) {
-                    cluster.restore(number);
+                    network.peer(number).restoreDisk();
                 } else {
-                    cluster.loseDisk(number);
+                    network.peer(number).loseDisk();
                 }
 
-                cluster.beginAgain(number, cluster.firstOptions());
+                network.peer(number).spawnAsNew();
 
-                Patience.until(what + ": it may vote", () -> mayVote(cluster, number));
-                cluster.makesNewBlocksFinal(other);
-                Patience.until(what + ": all vote again", () -> doAllVote(cluster.finality(other)));
-                assertThat(cluster.finality(other).path("state").asText())
+                Patience.until(what + ": it may vote", () -> mayVote(network, number));
+                network.peer(other).awaitNewFinalBlock();
+                Patience.until(
+                        what + ": all vote again",
+                        () -> doAllVote(network.peer(other).finality()));
+                assertThat(network.peer(other).finality().path("state").asText())
                         .as(what)
                         .isEqualTo("works");
-                assertThat(cluster.story()).as(what).doesNotContain("guilty-validator", "finality-conflict");
+                assertThat(network.story()).as(what).doesNotContain("guilty-validator", "finality-conflict");
                 System.out.println(what);
                 if (random.nextBoolean()) {
-                    cluster.backUp(number);
+                    network.peer(number).copyDisk();
                 }
             }
         }
     }
 
-    private static boolean mayVote(ValidatorCluster cluster, int number) throws IOException {
-        return cluster.read(number, "/v1/status")
-                .path("validator")
-                .path("votes")
-                .asBoolean();
+    private static boolean mayVote(TestNetwork network, int number) throws IOException {
+        return network.peer(number).status().path("validator").path("votes").asBoolean();
     }
 
     private static boolean doAllVote(JsonNode finality) {

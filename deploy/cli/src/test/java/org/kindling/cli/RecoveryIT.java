@@ -43,33 +43,33 @@ final class RecoveryIT {
     @Test
     void afterEveryFaultAllPeersAndANewOneReportANewFinalBlock() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(PEERS + 1);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, VALIDATORS, directory, "--slot", "2s")) {
+                TestNetwork network = Networks.validators(namespaces, VALIDATORS, directory, "--slot 2s")) {
             for (int number = VALIDATORS + 1; number <= PEERS; number++) {
-                cluster.follow(number);
+                network.peer(number).spawnAsNew();
             }
             long end = System.nanoTime() + DURATION.toNanos();
             int faults = 0;
             while (System.nanoTime() < end) {
-                cause(Fault.values()[faults % Fault.values().length], namespaces, cluster);
+                cause(Fault.values()[faults % Fault.values().length], namespaces, network);
                 faults++;
                 int newcomer = PEERS + faults;
-                cluster.follow(newcomer);
+                network.peer(newcomer).spawnAsNew();
                 long recovery = System.nanoTime();
                 for (int number = 1; number <= PEERS; number++) {
-                    cluster.makesNewBlocksFinal(number);
+                    network.peer(number).awaitNewFinalBlock();
                 }
-                cluster.makesNewBlocksFinal(newcomer);
+                network.peer(newcomer).awaitNewFinalBlock();
                 System.out.println("all recovered after "
                         + Duration.ofNanos(System.nanoTime() - recovery).toSeconds() + " s");
-                cluster.kill(newcomer);
+                network.peer(newcomer).kill();
             }
 
             System.out.println("recovered from " + faults + " faults");
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "twin-validator", "finality-conflict");
+            assertThat(network.story()).doesNotContain("guilty-validator", "twin-validator", "finality-conflict");
         }
     }
 
-    private void cause(Fault fault, NetworkNamespaces namespaces, ValidatorCluster cluster) throws Exception {
+    private void cause(Fault fault, NetworkNamespaces namespaces, TestNetwork network) throws Exception {
         List<Integer> some = IntStream.rangeClosed(1, PEERS)
                 .filter(number -> random.nextBoolean())
                 .boxed()
@@ -79,18 +79,18 @@ final class RecoveryIT {
         switch (fault) {
             case SUSPENDED -> {
                 for (int number : some) {
-                    cluster.suspend(number);
+                    network.peer(number).signal("STOP");
                 }
                 pass(duration);
                 for (int number : some) {
-                    cluster.resume(number);
+                    network.peer(number).signal("CONT");
                 }
             }
             case KILLED -> {
-                some.forEach(cluster::kill);
+                some.forEach(number -> network.peer(number).kill());
                 pass(duration);
                 for (int number : some) {
-                    restart(cluster, number);
+                    network.peer(number).spawn("--tracker %s", network.tracker());
                 }
             }
             case CUT_OFF -> {
@@ -104,14 +104,6 @@ final class RecoveryIT {
                 namespaces.join(here, there);
             }
             case LOADED -> load(duration);
-        }
-    }
-
-    private static void restart(ValidatorCluster cluster, int number) throws Exception {
-        if (number <= VALIDATORS) {
-            cluster.beginAgain(number, "--tracker", cluster.tracker());
-        } else {
-            cluster.followAgain(number, "--tracker", cluster.tracker());
         }
     }
 

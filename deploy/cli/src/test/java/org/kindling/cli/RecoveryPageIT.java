@@ -10,11 +10,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.client.wallet.WalletFile;
 import org.kindling.tracker.Patience;
 
 /**
@@ -27,198 +28,181 @@ final class RecoveryPageIT {
     private static final String ME = "me";
     private static final String INVITE = "kindling invite create --data peer-1 --admin-key village/founder.wallet";
 
+    private static final Pattern PEER = Pattern.compile("kindling peer(.*) --data (\\S+)(.*)");
+
+    /** The words of a command that name files; all but {@code peer} run in this JVM, whose directory is another. */
+    private static final Pattern FILE = Pattern.compile("(?<=--data )\\S+|\\S+(/\\S+|\\.wallet\\b)");
+
     /** A vote counts as recent for four checkpoints. */
     private static final int LATELY_BLOCKS = 4;
 
     @TempDir
     private Path directoryPath;
 
-    /** Peers started by commands of the page, by data directory. */
-    private final Map<String, Kindling> peers = new LinkedHashMap<>();
+    @AutoClose
+    private TestNetwork network;
 
     private final Map<String, String> placeholders = new LinkedHashMap<>();
 
-    @AfterEach
-    void stopPeers() {
-        peers.values().forEach(Kindling::close);
-    }
-
     @Test
     void lostDisk() throws Exception {
-        try (ValidatorCluster cluster = cluster()) {
-            cluster.kill(2);
+        foundWithTwoValidators();
+        network.peer(2).kill();
 
-            follow("Lost disk", cluster);
+        followWithCapsule("Lost disk");
 
-            assertBothVote(cluster);
-        }
+        assertBothVote();
     }
 
     @Test
     void restoredBackup() throws Exception {
-        try (ValidatorCluster cluster = cluster()) {
-            execute("kindling backup --data peer-2 backup/me");
-            cluster.makesNewBlocksFinal(1);
-            cluster.makesNewBlocksFinal(1);
-            cluster.kill(2);
+        foundWithTwoValidators();
+        execute("kindling backup --data peer-2 backup/me");
+        network.peer(1).awaitNewFinalBlock();
+        network.peer(1).awaitNewFinalBlock();
+        network.peer(2).kill();
 
-            follow("Restored backup", cluster);
+        followWithCapsule("Restored backup");
 
-            assertBothVote(cluster);
-        }
+        assertBothVote();
     }
 
     @Test
     void movedMachine() throws Exception {
-        try (ValidatorCluster cluster = cluster()) {
-            cluster.kill(2);
-            shell("mv peer-2 me");
+        foundWithTwoValidators();
+        network.peer(2).kill();
+        network.shell("mv peer-2 me");
 
-            follow("Moved machine", cluster);
+        followWithCapsule("Moved machine");
 
-            assertBothVote(cluster);
-        }
+        assertBothVote();
     }
 
     @Test
     void stolenKey() throws Exception {
-        try (ValidatorCluster cluster =
-                ValidatorCluster.of(2, directoryPath, "--slot", "1s", "--unstake-delay", "1s")) {
-            cluster.makesNewBlocksFinal(1);
-            cluster.kill(2);
-            shell("mv peer-2 me");
-            execute("kindling peer --data me --validator village/validator-2.wallet");
-            // The new key will have more than two thirds of the stake.
-            execute("kindling wallet unstake village/validator-1.wallet 980000000 --data me --wait final");
-            placeholders.put("UNITS", "50000000");
-            placeholders.put("STAKE", "45000000");
+        network = Networks.validators(2, directoryPath, "--slot 1s --unstake-delay 1s");
+        network.peer(1).awaitNewFinalBlock();
+        network.peer(2).kill();
+        network.shell("mv peer-2 me");
+        execute("kindling peer --data me --validator village/validator-2.wallet");
+        // The new key will have more than two thirds of the stake.
+        execute("kindling wallet unstake village/validator-1.wallet 980000000 --data me --wait final");
+        placeholders.put("UNITS", "50000000");
+        placeholders.put("STAKE", "45000000");
 
-            follow("Stolen key", cluster);
+        followWithCapsule("Stolen key");
 
-            cluster.makesNewBlocksFinal(1);
-            Patience.until(
-                    "the new key votes",
-                    () -> Kindling.api(directoryPath.resolve(ME))
-                            .read("/v1/status")
-                            .path("validator")
-                            .path("votes")
-                            .asBoolean());
-            cluster.makesNewBlocksFinal(1);
-        }
+        network.peer(1).awaitNewFinalBlock();
+        Patience.until(
+                "the new key votes",
+                () -> network.peer(ME).status().path("validator").path("votes").asBoolean());
+        network.peer(1).awaitNewFinalBlock();
     }
 
     @Test
     void lostFounder() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(1, directoryPath, "--slot", "1s")) {
-            cluster.follow(2);
-            cluster.makesNewBlocksFinal(2);
-            cluster.kill(1);
-            placeholders.put("kindling:…", capsule(cluster, 2));
+        network = Networks.validators(1, directoryPath, "--slot 1s");
+        network.peer(2).spawnAsNew();
+        network.peer(2).awaitNewFinalBlock();
+        network.peer(1).kill();
+        placeholders.put("kindling:…", network.peer(2).capsule());
 
-            follow("Lost founder");
+        follow("Lost founder");
 
-            cluster.makesNewBlocksFinal(2);
-            assertThat(cluster.finality(2).path("state").asText()).isEqualTo("works");
-        }
+        network.peer(2).awaitNewFinalBlock();
+        assertThat(network.peer(2).finality().path("state").asText()).isEqualTo("works");
     }
 
     /** Copies of a key behave as in a private network, which only adds checks of links. */
     @Test
     void communityNetwork() throws Exception {
-        try (ValidatorCluster cluster =
-                ValidatorCluster.of(3, directoryPath, "--slot", "500ms", "--profile", "community")) {
-            appointAnna(cluster);
-            Files.createSymbolicLink(directoryPath.resolve(ME), directoryPath.resolve("peer-1"));
+        network = Networks.validators(3, directoryPath, "--slot 500ms --profile community");
+        appointAnna();
+        Files.createSymbolicLink(directoryPath.resolve(ME), directoryPath.resolve("peer-1"));
 
-            replaceValidators(cluster, "anna");
-        }
+        replaceValidators("anna");
     }
 
     /** One network goes through all sections, because starting one takes longer than most of them. */
     @Test
     void privateNetwork() throws Exception {
-        try (ValidatorCluster cluster =
-                ValidatorCluster.of(3, directoryPath, "--slot", "500ms", "--profile", "private")) {
-            appointAnna(cluster);
-            execute("kindling backup --data anna backup/anna");
+        network = Networks.validators(3, directoryPath, "--slot 500ms --profile private");
+        appointAnna();
+        execute("kindling backup --data anna backup/anna");
 
-            cluster.kill(2);
-            execute(INVITE);
-            follow("Lost disk");
-            awaitVotes(
-                    cluster,
-                    WalletFile.publicKey(directoryPath.resolve("village/validator-2.wallet"))
-                            .hex(),
-                    4);
+        network.peer(2).kill();
+        execute(INVITE);
+        follow("Lost disk");
+        awaitVotes(network.key(network.validator(2)), 4);
 
-            peers.remove("anna").kill();
-            shell("rm -r anna");
-            follow("Restored data directory");
-            awaitVotes(cluster, keyOf("anna"), 4);
+        network.peer("anna").kill();
+        network.shell("rm -r anna");
+        follow("Restored data directory");
+        awaitVotes(keyOf("anna"), 4);
 
-            peers.remove("anna").kill();
-            follow("Moved data directory");
-            awaitVotes(cluster, keyOf("usb/anna"), 4);
+        network.peer("anna").kill();
+        follow("Moved data directory");
+        awaitVotes(keyOf("usb/anna"), 4);
 
-            replaceValidators(cluster, "usb/anna");
-        }
+        replaceValidators("usb/anna");
     }
 
-    private void appointAnna(ValidatorCluster cluster) throws Exception {
-        cluster.makesNewBlocksFinal(1);
+    private void appointAnna() throws Exception {
+        network.peer(1).awaitNewFinalBlock();
         execute(INVITE + " --role validator");
         execute("kindling peer --join kindling:… --data anna");
-        awaitVotes(cluster, keyOf("anna"), 4);
+        awaitVotes(keyOf("anna"), 4);
     }
 
     /** @param anna data directory of the appointed validator */
-    private void replaceValidators(ValidatorCluster cluster, String anna) throws Exception {
+    private void replaceValidators(String anna) throws Exception {
         placeholders.put("KEY", keyOf(anna));
         List<String> replacement = commands("Stolen node key");
         execute(replacement.subList(0, replacement.size() - 1));
-        awaitVotes(cluster, keyOf("anna-2"), 5);
+        awaitVotes(keyOf("anna-2"), 5);
         execute(replacement.get(replacement.size() - 1));
         Patience.until(
                 "the old peer may stop",
-                () -> status(anna).path("exit").path("state").asText().equals("done"));
-        peers.remove(anna).kill();
+                () -> network.peer(anna)
+                        .status()
+                        .path("exit")
+                        .path("state")
+                        .asText()
+                        .equals("done"));
+        network.peer(anna).kill();
 
         placeholders.put("KEY", keyOf("anna-2"));
-        peers.remove("anna-2").kill();
+        network.peer("anna-2").kill();
         follow("Lost node key");
-        awaitVotes(cluster, keyOf("anna-3"), 4);
+        awaitVotes(keyOf("anna-3"), 4);
 
         placeholders.put("KEY", keyOf("anna-3"));
-        peers.remove("anna-3").kill();
+        network.peer("anna-3").kill();
         follow("Gone for good");
         execute("kindling peer --data anna-3");
         Patience.until(
                 "the removed peer knows it",
-                () -> status("anna-3").path("membership").has("refusal"));
+                () -> network.peer("anna-3").status().path("membership").has("refusal"));
         follow("Removed member");
         Patience.until("the peer is a member again", () -> {
-            JsonNode membership = status("anna-3").path("membership");
+            JsonNode membership = network.peer("anna-3").status().path("membership");
             return !membership.has("refusal")
                     && membership.path("role").asText().equals("member");
         });
 
-        cluster.makesNewBlocksFinal(1);
-        assertThat(cluster.story()).doesNotContain("guilty-validator", "finality-conflict");
-    }
-
-    private JsonNode status(String data) throws IOException {
-        return Kindling.api(directoryPath.resolve(data)).read("/v1/status");
+        network.peer(1).awaitNewFinalBlock();
+        assertThat(network.story()).doesNotContain("guilty-validator", "finality-conflict");
     }
 
     private String keyOf(String data) throws IOException {
-        return status(data).path("membership").path("key").asText();
+        return network.peer(data).status().path("membership").path("key").asText();
     }
 
     /** Waits until the first peer counts so many validators, and has a vote that this one has signed from now on. */
-    private static void awaitVotes(ValidatorCluster cluster, String key, int validators) throws IOException {
-        long laterHeight = cluster.height(1) + LATELY_BLOCKS;
+    private void awaitVotes(String key, int validators) throws IOException {
+        long laterHeight = network.peer(1).height() + LATELY_BLOCKS;
         Patience.until(key + " votes as one of " + validators, () -> {
-            JsonNode finality = cluster.finality(1);
+            JsonNode finality = network.peer(1).finality();
             return finality.path("final").path("height").asLong() >= laterHeight
                     && finality.path("validatorCount").asInt() == validators
                     && finality.path("validators").findParents("validator").stream()
@@ -227,24 +211,19 @@ final class RecoveryPageIT {
         });
     }
 
-    private ValidatorCluster cluster() throws Exception {
-        ValidatorCluster cluster = ValidatorCluster.of(2, directoryPath, "--slot", "1s");
-        cluster.makesNewBlocksFinal(1);
-        return cluster;
+    private void foundWithTwoValidators() throws Exception {
+        network = Networks.validators(2, directoryPath, "--slot 1s");
+        network.peer(1).awaitNewFinalBlock();
     }
 
-    private void assertBothVote(ValidatorCluster cluster) throws Exception {
-        cluster.makesNewBlocksFinal(1);
-        assertThat(cluster.finality(1).path("validatorCount").asInt()).isEqualTo(2);
-        assertThat(cluster.story()).doesNotContain("guilty-validator", "finality-conflict");
+    private void assertBothVote() throws Exception {
+        network.peer(1).awaitNewFinalBlock();
+        assertThat(network.peer(1).finality().path("validatorCount").asInt()).isEqualTo(2);
+        assertThat(network.story()).doesNotContain("guilty-validator", "finality-conflict");
     }
 
-    private static String capsule(ValidatorCluster cluster, int number) throws IOException {
-        return cluster.api(number).read("/v1/capsule").path("capsule").asText();
-    }
-
-    private void follow(String section, ValidatorCluster cluster) throws Exception {
-        placeholders.put("kindling:…", capsule(cluster, 1));
+    private void followWithCapsule(String section) throws Exception {
+        placeholders.put("kindling:…", network.peer(1).capsule());
         follow(section);
     }
 
@@ -278,46 +257,32 @@ final class RecoveryPageIT {
     }
 
     private void execute(String command) throws Exception {
-        String line = command;
+        String line = command.replaceAll(" +", " ");
         for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
             line = line.replace(placeholder.getKey(), placeholder.getValue());
         }
-        List<String> words = List.of(line.split(" +"));
-        if (!words.get(0).equals("kindling")) {
-            shell(line);
-        } else if (words.get(1).equals("peer")) {
-            run(words);
-        } else {
-            Kindling.Said said =
-                    Kindling.run(directoryPath, words.subList(1, words.size()).toArray(String[]::new));
-            assertThat(said.exitCode()).as("%s: %s", line, said.err()).isZero();
+        Matcher peer = PEER.matcher(line);
+        if (peer.matches()) {
+            restart(network.peer(peer.group(2)), peer.group(1) + peer.group(3));
+        } else if (line.startsWith("kindling ")) {
+            String said = network.run(
+                            FILE.matcher(line.substring("kindling ".length())).replaceAll("~/$0"))
+                    .text();
             if (line.startsWith("kindling wallet new")) {
-                placeholders.put("ADDRESS", said.out().strip());
+                placeholders.put("ADDRESS", said);
             } else if (line.startsWith("kindling invite create")) {
-                placeholders.put("kindling:…", said.out().strip());
+                placeholders.put("kindling:…", said);
             }
+        } else {
+            network.shell(line);
         }
     }
 
-    /** Starts a peer; an earlier one with the same data directory is stopped. */
-    private void run(List<String> words) throws Exception {
-        String data = words.get(words.indexOf("--data") + 1);
-        Kindling before = peers.remove(data);
-        if (before != null) {
-            before.interrupt();
+    private static void restart(TestPeer peer, String options) throws Exception {
+        if (peer.isRunning()) {
+            peer.process().interrupt();
+            peer.kill();
         }
-        List<String> options = new ArrayList<>(words.subList(1, words.size()));
-        options.add("--json");
-        Kindling peer = Kindling.start(directoryPath, options.toArray(String[]::new));
-        peers.put(data, peer);
-        peer.ready();
-    }
-
-    private void shell(String line) throws Exception {
-        Process process = new ProcessBuilder("bash", "-c", line)
-                .directory(directoryPath.toFile())
-                .inheritIO()
-                .start();
-        assertThat(process.waitFor()).as(line).isZero();
+        peer.spawn(options);
     }
 }

@@ -190,7 +190,7 @@ final class ReleasedDataIT {
     void aForkLeavesAFinalBlockOfTheFutureBehind() throws Exception {
         unpack("e06d6fb-future");
         List<String> nextDay =
-                ValidatorCluster.clockAhead(Duration.between(Instant.now(), Instant.parse("2026-12-30T00:00:00Z")));
+                ShiftedClock.ahead(Duration.between(Instant.now(), Instant.parse("2026-12-30T00:00:00Z")));
 
         Kindling.Said forked = run(nextDay, "network fork next --out next --data me");
 

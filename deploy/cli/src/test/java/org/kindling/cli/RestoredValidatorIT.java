@@ -27,30 +27,30 @@ final class RestoredValidatorIT {
 
     @Test
     void itSignsNothingAloneAndNeverContradictsItself() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(2, directory, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(2);
-            Kindling.run(directory, "backup", "--data", "peer-2", "copy");
+        try (TestNetwork network = Networks.validators(2, directory, "--slot 1s")) {
+            network.peer(2).awaitNewFinalBlock();
+            network.play("peer-2$ backup ~/copy");
             copy(WALLET, "copy.wallet");
             copy(WALLET + ".peer", "copy.wallet.peer");
-            cluster.makesNewBlocksFinal(2);
-            cluster.makesNewBlocksFinal(2);
-            cluster.kill(1);
-            cluster.kill(2);
+            network.peer(2).awaitNewFinalBlock();
+            network.peer(2).awaitNewFinalBlock();
+            network.peer(1).kill();
+            network.peer(2).kill();
 
-            cluster.loseDisk(2);
+            network.peer(2).loseDisk();
             Files.move(directory.resolve("copy"), directory.resolve("peer-2"));
             copy("copy.wallet", WALLET);
             copy("copy.wallet.peer", WALLET + ".peer");
-            cluster.beginAgain(2);
+            network.peer(2).spawn();
             Instant isolatedUntil = Instant.now().plus(ISOLATION);
             Patience.until("it was alone for long", () -> Instant.now().isAfter(isolatedUntil));
             assertThat(directory.resolve(WALLET + ".peer"))
                     .hasSameTextualContentAs(directory.resolve("copy.wallet.peer"));
 
-            cluster.beginAgain(1, "--tracker", cluster.tracker());
-            cluster.makesNewBlocksFinal(1);
-            cluster.makesNewBlocksFinal(2);
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "finality-conflict");
+            network.peer(1).spawn("--tracker %s", network.tracker());
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(2).awaitNewFinalBlock();
+            assertThat(network.story()).doesNotContain("guilty-validator", "finality-conflict");
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.peer.shell.api.ApiClient;
 import org.kindling.peer.shell.api.ApiException;
@@ -28,7 +26,7 @@ import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.tracker.Patience;
 
 /**
- * Payments through all peers of a cluster, whatever happens to the peers. An acknowledged payment must become final and
+ * Payments through all peers of a network, whatever happens to the peers. An acknowledged payment must become final and
  * be in the ledger exactly once.
  *
  * <p>Each peer has an account of its own. Rationale: only this peer knows all waiting payments of the account, and so
@@ -38,8 +36,8 @@ final class SteadyPayments implements AutoCloseable {
     private static final long PAUSE_MILLIS = 250;
     private static final Height EXPIRY = Height.of(1_000_000);
 
-    private final ValidatorCluster cluster;
-    private final NetworkSpec network;
+    private final TestNetwork network;
+    private final NetworkSpec spec;
     private final Map<Integer, Payer> payers = new LinkedHashMap<>();
     private final Set<String> known = new HashSet<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -54,7 +52,7 @@ final class SteadyPayments implements AutoCloseable {
 
         Payer(int number) {
             this.number = number;
-            this.key = DevKeys.key(network.name(), number - 1);
+            this.key = DevKeys.key(spec.name(), number - 1);
         }
 
         @Override
@@ -73,7 +71,7 @@ final class SteadyPayments implements AutoCloseable {
                 return;
             }
             try {
-                ApiClient api = cluster.api(number);
+                ApiClient api = network.peer(number).api();
                 Transaction payment = payment(api);
                 if (api.submit(payment).path("level").asText().equals("logged")) {
                     acknowledged.add(payment.id().hex());
@@ -85,10 +83,10 @@ final class SteadyPayments implements AutoCloseable {
 
         private Transaction payment(ApiClient api) throws IOException {
             Address own = Address.of(key.publicKey());
-            JsonNode account = api.read("/v1/accounts/" + own.text(network.addressPrefix()));
+            JsonNode account = api.read("/v1/accounts/" + own.text(spec.addressPrefix()));
             return new TransactionBody(
-                            network.id(),
-                            network.branch(),
+                            spec.id(),
+                            spec.branch(),
                             key.publicKey(),
                             account.path("nextNonce").asLong(),
                             Amount.of(1),
@@ -109,9 +107,9 @@ final class SteadyPayments implements AutoCloseable {
     }
 
     /** Starts to pay through the peers 1 to {@code peers}; the network needs as many development accounts. */
-    SteadyPayments(ValidatorCluster cluster, Path network, int peers) {
-        this.cluster = cluster;
-        this.network = NetworkFiles.read(network);
+    SteadyPayments(TestNetwork network, int peers) {
+        this.network = network;
+        this.spec = network.spec();
         for (int number = 1; number <= peers; number++) {
             payers.put(number, new Payer(number));
         }
@@ -142,7 +140,8 @@ final class SteadyPayments implements AutoCloseable {
     /** Not yet, if the peer cannot tell because it rebuilds its index after a full disk. */
     private boolean isFinal(int number, String id) throws IOException {
         try {
-            return cluster.api(number)
+            return network.peer(number)
+                    .api()
                     .find("/v1/txs/" + id)
                     .map(transaction -> transaction.path("status").asText().equals("final"))
                     .orElse(false);
@@ -156,9 +155,9 @@ final class SteadyPayments implements AutoCloseable {
 
     /** Reads the whole chain of this peer, which must contain every acknowledged payment once. */
     void areInTheLedgerOnce(int number) throws IOException {
-        ApiClient api = cluster.api(number);
+        ApiClient api = network.peer(number).api();
         List<String> included = new ArrayList<>();
-        long height = cluster.finalHeight(number);
+        long height = network.peer(number).finalHeight();
         for (long at = 1; at <= height; at++) {
             api.read("/v1/blocks/" + at)
                     .path("transactions")

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.lab.fault.FalseValidator.Vice;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.tracker.Patience;
 
 /** Validators on separate machines, some of which violate the protocol or have a wrong clock. */
@@ -31,34 +33,40 @@ final class UnrulyValidatorsIT {
     @TempDir
     private Path directory;
 
+    private final List<Kindling> liars = new ArrayList<>();
+
+    @AfterEach
+    void killLiars() {
+        liars.forEach(Kindling::kill);
+    }
+
     @Test
     void doubleVoterLosesItsStakeAndFaultyValidatorsDoNotStopTheNetwork() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(7);
-                ValidatorCluster cluster =
-                        ValidatorCluster.on(namespaces, 7, directory, "--slot", SLOT.toMillis() + "ms")) {
-            cluster.makesNewBlocksFinal(1);
-            Kindling doubleVoter = cluster.turnFalse(6, Vice.TWO_VOTES);
-            Kindling inventor = cluster.turnFalse(7, Vice.INVENTED_STATES);
+                TestNetwork network =
+                        Networks.validators(namespaces, 7, directory, "--slot " + SLOT.toMillis() + "ms")) {
+            network.peer(1).awaitNewFinalBlock();
+            Kindling doubleVoter = turnFalse(network, 6, Vice.TWO_VOTES);
+            Kindling inventor = turnFalse(network, 7, Vice.INVENTED_STATES);
 
             Patience.until(
                     "the double voter has lost its stake",
-                    () -> cluster.finality(1).path("validatorCount").asInt() == 6);
+                    () -> network.peer(1).finality().path("validatorCount").asInt() == 6);
             Patience.until(
-                    "an invented state was refused", () -> cluster.story().contains("fault=block-state-root"));
+                    "an invented state was refused", () -> network.story().contains("fault=block-state-root"));
             for (int number : HONEST) {
-                cluster.makesNewBlocksFinal(number);
+                network.peer(number).awaitNewFinalBlock();
             }
 
-            assertThat(blocksToProof(cluster)).isBetween(1, BLOCKS_TO_PROOF_MAX);
-            assertThat(cluster.story()).doesNotContain("conflict");
+            assertThat(blocksToProof(network)).isBetween(1, BLOCKS_TO_PROOF_MAX);
+            assertThat(network.story()).doesNotContain("conflict");
             List<String> penalised = PENALISED
-                    .matcher(cluster.story())
+                    .matcher(network.story())
                     .results()
                     .map(found -> found.group(1))
                     .toList();
             for (int number : HONEST) {
-                String node =
-                        cluster.api(number).read("/v1/status").path("node").asText();
+                String node = network.peer(number).status().path("node").asText();
                 assertThat(penalised).noneMatch(node::startsWith);
             }
             String faults = doubleVoter.interrupt().err() + inventor.interrupt().err();
@@ -70,20 +78,20 @@ final class UnrulyValidatorsIT {
     @Tag("interop")
     void validatorWithAWrongClockStopsVotingUntilTheClockIsRight() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(6);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 6, directory, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(6);
-            cluster.kill(6);
+                TestNetwork network = Networks.validators(namespaces, 6, directory, "--slot 1s")) {
+            network.peer(6).awaitNewFinalBlock();
+            network.peer(6).kill();
 
-            cluster.beginAgainAhead(6, Duration.ofHours(1));
-            Patience.until("its clock is off", () -> cluster.story().contains("clock-off"));
-            cluster.makesNewBlocksFinal(1);
-            Patience.until("it does not vote", () -> votedLately(cluster) < 1);
-            cluster.kill(6);
-            cluster.beginAgain(6);
+            network.peer(6).launch(ShiftedClock.ahead(Duration.ofHours(1)), "").ready();
+            Patience.until("its clock is off", () -> network.story().contains("clock-off"));
+            network.peer(1).awaitNewFinalBlock();
+            Patience.until("it does not vote", () -> votedLately(network) < 1);
+            network.peer(6).kill();
+            network.peer(6).spawn();
 
-            Patience.until("all validators vote", () -> votedLately(cluster) == 1);
-            cluster.makesNewBlocksFinal(6);
-            assertThat(cluster.story())
+            Patience.until("all validators vote", () -> votedLately(network) == 1);
+            network.peer(6).awaitNewFinalBlock();
+            assertThat(network.story())
                     .doesNotContain("conflict", "guilty-validator", "penalised-peer", "signed-ahead");
         }
     }
@@ -93,28 +101,32 @@ final class UnrulyValidatorsIT {
     void clockDifferencesOfHalfASlotLoseNoBlock() throws Exception {
         List<Double> slotsAhead = List.of(-0.5, -0.3, -0.1, 0.1, 0.3, 0.5);
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(6);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 6, directory, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(6);
+                TestNetwork network = Networks.validators(namespaces, 6, directory, "--slot 1s")) {
+            network.peer(6).awaitNewFinalBlock();
             for (int number = 1; number <= 6; number++) {
-                cluster.kill(number);
-                cluster.beginAgainAhead(number, Duration.ofMillis(Math.round(1_000 * slotsAhead.get(number - 1))));
+                network.peer(number).kill();
+                network.peer(number)
+                        .launch(
+                                ShiftedClock.ahead(Duration.ofMillis(Math.round(1_000 * slotsAhead.get(number - 1)))),
+                                "")
+                        .ready();
             }
             for (int number = 1; number <= 6; number++) {
-                cluster.makesNewBlocksFinal(number);
+                network.peer(number).awaitNewFinalBlock();
             }
-            long from = cluster.height(1);
-            Patience.until("blocks continue", () -> cluster.height(1) >= from + BLOCKS_COUNTED);
+            long from = network.peer(1).height();
+            Patience.until("blocks continue", () -> network.peer(1).height() >= from + BLOCKS_COUNTED);
 
-            Duration passed = Duration.between(time(cluster, from), time(cluster, from + BLOCKS_COUNTED));
+            Duration passed = Duration.between(time(network, from), time(network, from + BLOCKS_COUNTED));
             assertThat(Math.round(passed.toMillis() / 1e3)).as("slots").isEqualTo(BLOCKS_COUNTED);
-            Patience.until("all validators vote", () -> votedLately(cluster) == 1);
-            Patience.until("all of them are final", () -> cluster.finalHeight(1) >= from + BLOCKS_COUNTED);
-            String last = cluster.block(1, from + BLOCKS_COUNTED);
+            Patience.until("all validators vote", () -> votedLately(network) == 1);
+            Patience.until("all of them are final", () -> network.peer(1).finalHeight() >= from + BLOCKS_COUNTED);
+            String last = network.peer(1).block(from + BLOCKS_COUNTED);
             for (int number = 2; number <= 6; number++) {
-                cluster.makesNewBlocksFinal(number);
-                assertThat(cluster.block(number, from + BLOCKS_COUNTED)).isEqualTo(last);
+                network.peer(number).awaitNewFinalBlock();
+                assertThat(network.peer(number).block(from + BLOCKS_COUNTED)).isEqualTo(last);
             }
-            assertThat(cluster.story()).doesNotContain("conflict", "guilty-validator", "penalised-peer");
+            assertThat(network.story()).doesNotContain("conflict", "guilty-validator", "penalised-peer");
         }
     }
 
@@ -125,28 +137,35 @@ final class UnrulyValidatorsIT {
     @Test
     void backdatedChainRevertsNoFinalBlock() throws Exception {
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(5);
-                ValidatorCluster cluster = ValidatorCluster.on(namespaces, 5, directory, "--slot", "500ms")) {
-            cluster.makesNewBlocksFinal(1);
+                TestNetwork network = Networks.validators(namespaces, 5, directory, "--slot 500ms")) {
+            network.peer(1).awaitNewFinalBlock();
             for (int number = 2; number <= 5; number++) {
-                cluster.kill(number);
+                network.peer(number).kill();
             }
             Instant death = Instant.now();
-            long last = cluster.finalHeight(1);
-            Patience.until("blocks continue", () -> cluster.height(1) >= last + BLOCKS_COUNTED);
-            List<String> before = blocks(cluster, last, last + BLOCKS_COUNTED);
-            assertThat(cluster.api(1).read("/v1/head").path("backing").asDouble())
+            long last = network.peer(1).finalHeight();
+            Patience.until("blocks continue", () -> network.peer(1).height() >= last + BLOCKS_COUNTED);
+            List<String> before = blocks(network, last, last + BLOCKS_COUNTED);
+            assertThat(network.peer(1).read("/v1/head").path("backing").asDouble())
                     .as("backing of the block")
                     .isLessThan(0.5);
 
-            cluster.rewriteMissedSlots(List.of(2, 3, 4), death);
-            for (int number = 2; number <= 4; number++) {
-                cluster.join(number);
+            try (Backdating coalition = new Backdating(death)) {
+                for (int number = 2; number <= 4; number++) {
+                    TestPeer peer = network.peer(number);
+                    coalition.join(
+                            peer.directory(), Endpoint.parse(peer.door()), network.keyPair(network.validator(number)));
+                }
+                coalition.catchUp();
             }
-            cluster.makesNewBlocksFinal(1);
+            for (int number = 2; number <= 4; number++) {
+                network.peer(number).spawnAsNew();
+            }
+            network.peer(1).awaitNewFinalBlock();
 
-            List<String> after = blocks(cluster, last, last + BLOCKS_COUNTED);
+            List<String> after = blocks(network, last, last + BLOCKS_COUNTED);
             assertThat(after).startsWith(before.get(0)).doesNotContain(before.get(BLOCKS_COUNTED));
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "conflict");
+            assertThat(network.story()).doesNotContain("guilty-validator", "conflict");
             after.retainAll(before);
             System.out.printf(
                     "taken back: %d of %d blocks above the last final one%n",
@@ -154,41 +173,61 @@ final class UnrulyValidatorsIT {
         }
     }
 
-    private static List<String> blocks(ValidatorCluster cluster, long from, long to) throws IOException {
+    /** Kills a validator and starts a {@link FalseVoter} with its key and address, which dials all others. */
+    private Kindling turnFalse(TestNetwork network, int number, Vice vice) throws Exception {
+        TestPeer peer = network.peer(number);
+        peer.kill();
+        String others =
+                String.join(",", network.running().stream().map(TestPeer::door).toList());
+        Kindling liar = Kindling.startOther(
+                peer.through(),
+                directory,
+                FalseVoter.class,
+                "village",
+                network.validator(number),
+                vice.name(),
+                peer.door(),
+                others);
+        liars.add(liar);
+        liar.ready();
+        return liar;
+    }
+
+    private static List<String> blocks(TestNetwork network, long from, long to) throws IOException {
         List<String> ids = new ArrayList<>();
         for (long height = from; height <= to; height++) {
-            ids.add(cluster.block(1, height));
+            ids.add(network.peer(1).block(height));
         }
         return ids;
     }
 
-    private static Instant time(ValidatorCluster cluster, long height) throws IOException {
+    private static Instant time(TestNetwork network, long height) throws IOException {
         return Instant.parse(
-                cluster.api(1).read("/v1/blocks/" + height).path("time").asText());
+                network.peer(1).read("/v1/blocks/" + height).path("time").asText());
     }
 
-    private static double votedLately(ValidatorCluster cluster) throws IOException {
-        return cluster.finality(1).path("votedLately").asDouble();
+    private static double votedLately(TestNetwork network) throws IOException {
+        return network.peer(1).finality().path("votedLately").asDouble();
     }
 
     /** Number of blocks from the slot of the double vote to the block that proves it. */
-    private static int blocksToProof(ValidatorCluster cluster) throws IOException {
+    private static int blocksToProof(TestNetwork network) throws IOException {
         MatchResult guilt =
-                GUILTY.matcher(cluster.story()).results().findFirst().orElseThrow();
+                GUILTY.matcher(network.story()).results().findFirst().orElseThrow();
         Instant genesis = Instant.parse(
-                cluster.api(1).read("/v1/network").path("genesisTime").asText());
+                network.peer(1).read("/v1/network").path("genesisTime").asText());
         Instant slotOver = genesis.plus(SLOT.multipliedBy(Long.parseLong(guilt.group(1)) + 1));
         int blocks = 0;
-        long height = cluster.height(1);
-        JsonNode block = cluster.api(1).read("/v1/blocks/" + height);
+        long height = network.peer(1).height();
+        JsonNode block = network.peer(1).read("/v1/blocks/" + height);
         while (!block.has("guilty")) {
             height--;
-            block = cluster.api(1).read("/v1/blocks/" + height);
+            block = network.peer(1).read("/v1/blocks/" + height);
         }
         while (!Instant.parse(block.path("time").asText()).isBefore(slotOver)) {
             blocks++;
             height--;
-            block = cluster.api(1).read("/v1/blocks/" + height);
+            block = network.peer(1).read("/v1/blocks/" + height);
         }
         return blocks;
     }

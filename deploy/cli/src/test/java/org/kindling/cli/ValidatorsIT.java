@@ -2,16 +2,18 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.tracker.Patience;
 
 /** Validators as processes that are killed with {@code kill -9} and restarted. */
@@ -22,110 +24,107 @@ final class ValidatorsIT {
 
     @Test
     void killedValidatorResumesWithoutDoubleVotes() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(4, directoryPath, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(1);
-            cluster.killTracker();
+        try (TestNetwork network = Networks.validators(4, directoryPath, "--slot 1s")) {
+            network.peer(1).awaitNewFinalBlock();
+            network.killTracker();
 
-            cluster.kill(2);
-            cluster.makesNewBlocksFinal(1);
-            cluster.beginAgain(2);
-            cluster.kill(3);
-            cluster.makesNewBlocksFinal(1);
-            cluster.makesNewBlocksFinal(2);
+            network.peer(2).kill();
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(2).spawn();
+            network.peer(3).kill();
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(2).awaitNewFinalBlock();
 
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "twin-validator");
+            assertThat(network.story()).doesNotContain("guilty-validator", "twin-validator");
         }
     }
 
     @Test
     void validatorWithoutStakeLearnsWhenItMayStop() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(2, directoryPath, "--slot", "500ms")) {
-            cluster.makesNewBlocksFinal(1);
-            String directory = ValidatorCluster.home(1);
+        try (TestNetwork network = Networks.validators(2, directoryPath, "--slot 500ms")) {
+            network.peer(1).awaitNewFinalBlock();
 
-            Kindling.Said said = Kindling.run(
-                    directoryPath,
-                    "wallet",
-                    "unstake",
-                    "village/validator-1.wallet",
-                    "all",
-                    "--data",
-                    directory,
-                    "--wait",
-                    "final");
-            Kindling.Said status = Kindling.run(directoryPath, "status", "--data", directory);
-            cluster.kill(1);
+            network.play("""
+                    peer-1$ wallet unstake ~/village/validator-1.wallet all --wait final
+                    err: keep its peer online for about 4 s,
+                    err: its peer may stop
+                    peer-1$ status
+                    out: validator has left
+                    out: its peer may stop
+                    """);
+            network.peer(1).kill();
 
-            assertThat(said.exitCode()).as(said.err()).isZero();
-            assertThat(said.err()).contains("keep its peer online for about 4 s,", "its peer may stop");
-            assertThat(status.out()).contains("validator has left", "its peer may stop");
-            cluster.makesNewBlocksFinal(2);
+            network.peer(2).awaitNewFinalBlock();
         }
     }
 
     /** Long slots, because a copy that has no link within two slots cannot detect the original. */
     @Test
     void copyOfAKeyVotesOnlyAfterTakeOver() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(1, directoryPath, "--slot", "3s")) {
-            cluster.makesNewBlocksFinal(1);
-            cluster.copyKey(1, 2);
+        try (TestNetwork network = Networks.validators(1, directoryPath, "--slot 3s")) {
+            network.peer(1).awaitNewFinalBlock();
+            network.shell("cp -a " + network.validator(1) + " " + network.validator(2));
 
-            cluster.join(2);
-            Patience.until("the copy has heard the other", () -> cluster.story().contains("--take-over"));
-            cluster.makesNewBlocksFinal(1);
-            cluster.kill(1);
-            cluster.kill(2);
-            cluster.beginAgain(2, "--take-over");
+            network.peer(2).spawnAsNew();
+            Patience.until("the copy has heard the other", () -> network.story().contains("--take-over"));
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(1).kill();
+            network.peer(2).kill();
+            network.peer(2).spawn("--take-over");
 
-            cluster.makesNewBlocksFinal(2);
+            network.peer(2).awaitNewFinalBlock();
         }
     }
 
     @Test
     void operatorsRecoverANetworkThatLostMostValidators() throws Exception {
-        String lost = directoryPath.resolve("lost.json").toString();
-        try (ValidatorCluster cluster =
-                ValidatorCluster.of(5, directoryPath, "--slot", "500ms", "--when-stalled", "operators")) {
-            cluster.makesNewBlocksFinal(1);
-            assertThat(goOn(1, 1).err()).contains("the network is not stalled");
+
+        try (TestNetwork network = Networks.validators(5, directoryPath, "--slot 500ms --when-stalled operators")) {
+            network.peer(1).awaitNewFinalBlock();
+            assertThat(network.peer(1)
+                            .run("network go-on --operator ~/village/operator-1.wallet")
+                            .err())
+                    .contains("the network is not stalled");
             for (int number = 3; number <= 5; number++) {
-                cluster.kill(number);
+                network.peer(number).kill();
             }
-            cluster.isStalled(1);
+            // A busy machine may have stalled earlier, while the killed validators still voted.
+            Patience.until("finality has stalled, and exactly the two others vote", () -> {
+                JsonNode finality = network.peer(1).finality();
+                return finality.path("state").asText().equals("stalled")
+                        && voters(finality)
+                                .equals(Set.of(network.key(network.validator(1)), network.key(network.validator(2))));
+            });
 
-            CommandOutput first = goOn(1, 1, "--save", lost);
-            CommandOutput second = goOn(2, 2, lost, "--wait", "final");
+            network.play("""
+                    peer-1$ network go-on --operator ~/village/operator-1.wallet --save ~/lost.json
+                    err: without 3 validators, 60 % of the stake
+                    err: nothing was sent yet
+                    peer-2$ network go-on --operator ~/village/operator-2.wallet ~/lost.json --wait final
+                    """);
 
-            assertThat(first.err()).contains("without 3 validators, 60 % of the stake", "nothing was sent yet");
-            assertThat(second.exitCode()).as(second.err()).isZero();
-            cluster.makesNewBlocksFinal(1);
-            assertThat(cluster.finality(2).path("validatorCount").asInt()).isEqualTo(2);
+            network.peer(1).awaitNewFinalBlock();
+            assertThat(network.peer(2).finality().path("validatorCount").asInt())
+                    .isEqualTo(2);
         }
     }
 
-    /** Output for this operator when it signs at the peer of this validator. */
-    private CommandOutput goOn(int operator, int validator, String... more) {
-        List<String> line = new ArrayList<>(List.of(
-                "network",
-                "go-on",
-                "--operator",
-                StakeNetwork.operatorFile(directoryPath.resolve("village"), operator)
-                        .toString(),
-                "--data",
-                directoryPath.resolve(ValidatorCluster.home(validator)).toString()));
-        line.addAll(List.of(more));
-        return CommandOutput.by(line.toArray(String[]::new));
+    private static Set<String> voters(JsonNode finality) {
+        return finality.path("validators").findParents("validator").stream()
+                .filter(validator -> validator.path("votedLately").asBoolean())
+                .map(validator -> validator.path("validator").asText())
+                .collect(Collectors.toSet());
     }
 
     @Test
     @Tag("long")
     void mostBlocksAreFinalWithinTwoSlots() throws Exception {
         double slotMillis = 2_000;
-        try (ValidatorCluster cluster = ValidatorCluster.of(4, directoryPath, "--slot", "2s")) {
-            cluster.makesNewBlocksFinal(4);
+        try (TestNetwork network = Networks.validators(4, directoryPath, "--slot 2s")) {
+            network.peer(4).awaitNewFinalBlock();
             Map<Long, Long> acceptedNanos = new HashMap<>();
             List<Double> slots = new ArrayList<>();
-            cluster.api(4).listen(fact -> {
+            network.peer(4).api().listen(fact -> {
                 long now = System.nanoTime();
                 long height = fact.path("fields").path("height").asLong();
                 if (fact.path("verb").asText().equals("accepted-block")) {
@@ -151,42 +150,41 @@ final class ValidatorsIT {
     @Test
     @Tag("long")
     void blocksContinueWithoutFinalityWhileMostValidatorsAreAbsent() throws Exception {
-        try (ValidatorCluster cluster = ValidatorCluster.of(10, directoryPath, "--slot", "1s")) {
-            cluster.makesNewBlocksFinal(1);
-            cluster.killTracker();
+        try (TestNetwork network = Networks.validators(10, directoryPath, "--slot 1s")) {
+            network.peer(1).awaitNewFinalBlock();
+            network.killTracker();
 
             for (int number = 3; number <= 10; number++) {
-                cluster.kill(number);
+                network.peer(number).kill();
             }
-            cluster.isStalled(1);
-            long height = cluster.height(1);
-            Patience.until("blocks continue", () -> cluster.height(1) >= height + 5);
-            assertThat(cluster.api(1).read("/v1/head").path("status").asText()).isEqualTo("available");
+            network.peer(1).awaitStall();
+            long height = network.peer(1).height();
+            Patience.until("blocks continue", () -> network.peer(1).height() >= height + 5);
+            assertThat(network.peer(1).read("/v1/head").path("status").asText()).isEqualTo("available");
 
             for (int number = 3; number <= 10; number++) {
-                cluster.beginAgain(number);
+                network.peer(number).spawn();
             }
-            cluster.makesNewBlocksFinal(1);
-            cluster.makesNewBlocksFinal(10);
-            assertThat(cluster.finality(1).path("state").asText()).isEqualTo("works");
-            assertThat(cluster.story()).doesNotContain("guilty-validator", "twin-validator");
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(10).awaitNewFinalBlock();
+            assertThat(network.peer(1).finality().path("state").asText()).isEqualTo("works");
+            assertThat(network.story()).doesNotContain("guilty-validator", "twin-validator");
         }
     }
 
     @Test
     @Tag("long")
     void remainingValidatorsFinaliseBlocksAfterALeak() throws Exception {
-        try (ValidatorCluster cluster =
-                ValidatorCluster.of(5, directoryPath, "--slot", "500ms", "--when-stalled", "leak")) {
-            cluster.makesNewBlocksFinal(1);
+        try (TestNetwork network = Networks.validators(5, directoryPath, "--slot 500ms --when-stalled leak")) {
+            network.peer(1).awaitNewFinalBlock();
             for (int number = 2; number <= 5; number++) {
-                cluster.kill(number);
+                network.peer(number).kill();
             }
 
-            cluster.isStalled(1);
-            cluster.makesNewBlocksFinal(1);
+            network.peer(1).awaitStall();
+            network.peer(1).awaitNewFinalBlock();
 
-            assertThat(cluster.finality(1).path("state").asText()).isEqualTo("works");
+            assertThat(network.peer(1).finality().path("state").asText()).isEqualTo("works");
         }
     }
 }

@@ -76,6 +76,8 @@
     <junit.version>5.14.4</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.10.1</axe.version>
     <surefire.version>3.5.4</surefire.version>
@@ -773,6 +775,48 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <!-- Mutation tests. A module names its classes and tests in a profile of the same name, and gets target/pit-reports. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-maven</artifactId>
+              <version>${pitest.version}</version>
+              <dependencies>
+                <dependency>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-junit5-plugin</artifactId>
+                  <version>${pitest-junit5.version}</version>
+                </dependency>
+              </dependencies>
+              <configuration>
+                <outputFormats>HTML,XML</outputFormats>
+                <!-- A timeout counts as a detection, so a busy machine must not cause one. -->
+                <timeoutConstant>15000</timeoutConstant>
+                <timeoutFactor>3</timeoutFactor>
+                <!-- -DtargetClasses may name classes of one module only. -->
+                <failWhenNoMutations>false</failWhenNoMutations>
+                <!-- Surefire's list of tags is an expression, which PIT cannot read. -->
+                <parseSurefireConfig>false</parseSurefireConfig>
+                <argLine>${kindling.test.jvm} -Xmx1g</argLine>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>mutate</id>
+                  <phase>test-compile</phase>
+                  <goals>
+                    <goal>mutationCoverage</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <!-- Newer Java versions need these options because Netty and the Amazon provider load native code. -->

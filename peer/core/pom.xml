@@ -44,4 +44,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The rules of the ledger and of finality, with their own tests. A random search is too slow for each mutant. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <targetClasses>*.core.chain.payload.*,*.core.chain.state.*,*.core.chain.entry.*,*.core.consensus.finality.*</targetClasses>
+        <targetTests>*.core.chain.state.*Test,*.core.chain.ForkTest,*.core.consensus.finality.*Test</targetTests>
+        <excludedTestClasses>*.FinalitySafetyTest</excludedTestClasses>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -74,4 +74,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The verification of proofs and certificates, with its own tests. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <targetClasses>*.protocol.proof.*,*.ledger.LightClient,*.ledger.Certificate,*.ledger.Electorate,*.ledger.Validators,*.ledger.Recovery,*.crypto.TreeProofs</targetClasses>
+        <targetTests>*.protocol.proof.*Test,*.ledger.LightClientTest,*.ledger.CertificateTest,*.ledger.RecoveryTest,*.crypto.Merkle*Test,*.crypto.MountainRangeTest</targetTests>
+        <excludedTestClasses>*FuzzTest</excludedTestClasses>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.StakeChainFixture;
+import org.kindling.peer.core.mempool.ClubFixture;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.KeyPair;
@@ -91,6 +93,13 @@ final class RuleChangeRulesTest {
         return ActiveRules.of(branch.chain().state()).isAllFinal(branch.chain().votesInBlocks());
     }
 
+    private void growUntilAllIsFinal() {
+        for (int block = 0; block < 30 && !isAllFinal(); block++) {
+            branch.grow(ALL);
+        }
+        assertThat(isAllFinal()).as("everything is final after 30 blocks").isTrue();
+    }
+
     @Test
     void anUpgradeNeedsApprovalAndReadinessOfMoreThanTwoThirds() {
         RuleChange.Content content = content(0, RESTING, 0);
@@ -159,9 +168,7 @@ final class RuleChangeRulesTest {
     @Test
     void aRestEndsWithThreeBlocksAndLeaksNoWeight() {
         restart(spec.with(RESTING));
-        while (!isAllFinal()) {
-            branch.grow(ALL);
-        }
+        growUntilAllIsFinal();
         Electorate before = branch.chain().votesInBlocks().voters();
         branch.skip(1_000);
 
@@ -196,9 +203,7 @@ final class RuleChangeRulesTest {
         Block unstake = branch.grow(ALL);
         assertThat(unstake.transactions()).hasSize(1);
 
-        while (!isAllFinal()) {
-            branch.grow(ALL);
-        }
+        growUntilAllIsFinal();
 
         assertThat(branch.chain().height().value() - unstake.height().value()).isBetween(20L, 23L);
     }
@@ -225,5 +230,37 @@ final class RuleChangeRulesTest {
         branch.skip(slotsLater);
 
         assertThat(branch.grow(ALL).transactions()).hasSize(admitted);
+    }
+
+    @Test
+    void aQuotaNeedsMembersAndAVersionMustBeKnown() {
+        RuleSet quota = new RuleSet(2, 0, RuleSet.QUOTA_BYTES_MIN);
+        assertThat(isValid(signed(content(0, quota, 0), KEYS, 4))).isFalse();
+        assertThat(isValid(signed(content(0, new RuleSet(RuleSet.LATEST_VERSION + 1, 0), 0), KEYS, 4)))
+                .isFalse();
+
+        restart(withMembers());
+
+        assertThat(isValid(signed(content(0, quota, 0), List.of(ADMIN), 4))).isTrue();
+    }
+
+    @Test
+    void withoutMembersOnlyValidatorsMayApprove() {
+        RuleChangeRules rules = new RuleChangeRules(spec);
+
+        assertThat(rules.mayApprove(ALL[0].publicKey(), branch.chain().ledgerState()))
+                .isTrue();
+        assertThat(rules.mayApprove(ADMIN.publicKey(), branch.chain().ledgerState()))
+                .isFalse();
+    }
+
+    @Test
+    void aNetworkWithProofOfWorkCannotDecideToRest() {
+        spec = ClubFixture.mined(MembershipRules.Access.COMMUNITY).spec();
+        RuleChangeRules rules = new RuleChangeRules(spec);
+        ActiveRules first = ActiveRules.of(Genesis.of(spec).state());
+
+        assertThat(rules.isPossible(content(0, new RuleSet(2, 0), 0), first)).isTrue();
+        assertThat(rules.isPossible(content(0, RESTING, 0), first)).isFalse();
     }
 }

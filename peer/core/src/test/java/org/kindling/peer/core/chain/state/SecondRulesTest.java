@@ -5,27 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.Genesis;
+import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.ledger.Voting;
@@ -268,5 +275,145 @@ class SecondRulesTest {
                         appoint(FIRST, BEN, MemberRole.VALIDATOR_ADMIN),
                         giveNotice(FIRST, SECOND)))
                 .containsOnly(Optional.of(Fault.RULES_TOO_OLD));
+    }
+
+    @Test
+    void anAdministratorIsProtectedFromItsSecondDayOnButMayResign() {
+        assertThat(appoint(FIRST, BEN, MemberRole.ADMIN)).isEmpty();
+        assertThat(appoint(FIRST, CLEO, MemberRole.ADMIN)).isEmpty();
+
+        now += 2 * DAY - 1_000;
+        assertThat(remove(SECOND, CLEO)).isEmpty();
+        now += 1_000;
+        assertThat(remove(SECOND, BEN)).contains(Fault.NOTICE_NEEDED);
+        assertThat(remove(BEN, BEN)).isEmpty();
+    }
+
+    @Test
+    void aDecisionThatChangesNothingIsRefused() {
+        assertThat(appoint(FIRST, ANNA, MemberRole.MEMBER)).isEmpty();
+        assertThat(giveNotice(FIRST, SECOND)).isEmpty();
+
+        assertThat(List.of(
+                        appoint(FIRST, ANNA, MemberRole.MEMBER),
+                        giveNotice(FIRST, SECOND),
+                        giveNotice(FIRST, ANNA),
+                        decide(FIRST, ANNA, Optional.of(MemberRole.MEMBER), /* isNotice= */ true)))
+                .containsOnly(Optional.of(Fault.MEMBER_CHANGED_SINCE));
+    }
+
+    @Test
+    void onlyAnAdministratorRenamesAndOnlyAKeyWithARole() {
+        Transaction first = body(FIRST, new PayloadV2.Rename(SECOND.publicKey(), "Anna"), Optional.empty())
+                .sign(FIRST);
+        assertThat(send(ANNA, first.body().payload())).contains(Fault.APPROVALS_MISSING);
+        assertThat(send(FIRST, new PayloadV2.Rename(ANNA.publicKey(), "Anna"))).contains(Fault.NOT_A_MEMBER);
+        assertThat(state.isLatestName(SECOND.publicKey(), Hash.ZERO))
+                .as("any name before a rename")
+                .isTrue();
+
+        assertThat(apply(first)).isEmpty();
+        assertThat(state.isLatestName(SECOND.publicKey(), first.id())).isTrue();
+        assertThat(send(SECOND, new PayloadV2.Rename(SECOND.publicKey(), "Ben")))
+                .isEmpty();
+        assertThat(state.isLatestName(SECOND.publicKey(), first.id())).isFalse();
+    }
+
+    @Test
+    void aSecretNeedsAPrivateNetworkAndARecoveryNeedsMembers() {
+        spec = spec.with(new RuleSet(2, 0)).with(MembershipRules.OPEN);
+        state = Genesis.of(spec).state();
+
+        assertThat(send(FIRST, new PayloadV2.RenewSecret(new NetworkSecret(BEN.seed()))))
+                .contains(Fault.NOT_PRIVATE);
+        assertThat(send(ANNA, setKeys(Signers.of(BEN.publicKey()), 1))).contains(Fault.MEMBERSHIP_UNKNOWN);
+        assertThat(send(ANNA, setKeys(Signers.of(BEN.publicKey()), 0))).isEmpty();
+    }
+
+    @Test
+    void theKeysOfAnAccountShowARecoveryUntilItIsDueAndKeepItsSignersAfterwards() {
+        Address account = Address.of(ANNA.publicKey());
+        AccountKeys own = new AccountKeys(Signers.of(ANNA.publicKey()), DAY);
+        Signers ben = Signers.of(BEN.publicKey());
+        assertThat(state.hasKeyChanges()).isFalse();
+        assertThat(send(ANNA, new PayloadV2.SetKeys(own))).isEmpty();
+        assertThat(state.keys(account)).contains(new KeyStatus(ANNA.publicKey(), own, 1, Optional.empty()));
+        assertThat(recoverForBen(FIRST, 1)).isEmpty();
+        assertThat(state.keys(account))
+                .contains(new KeyStatus(ANNA.publicKey(), own, 2, Optional.of(new KeyStatus.Pending(ben, now + DAY))));
+
+        now += DAY;
+        assertThat(recoverForBen(FIRST, 2)).isEmpty();
+
+        assertThat(state.keys(account).orElseThrow().keys()).isEqualTo(new AccountKeys(ben, DAY));
+    }
+
+    /** Otherwise peers that clear different entries would have different state roots. */
+    @Test
+    void earlierSignersLeaveNoEntryBehind() {
+        Address account = Address.of(ANNA.publicKey());
+        Signers five = new Signers(1, keysOf(ANNA, BEN, CLEO, FIRST, SECOND));
+        assertThat(send(ANNA, setKeys(five, DAY))).isEmpty();
+        assertThat(recoverForBen(FIRST, 1)).isEmpty();
+
+        assertThat(sendForAnna(five, setKeys(Signers.of(ANNA.publicKey()), 0), ANNA))
+                .isEmpty();
+
+        List<Address> words = IntStream.range(0, 30)
+                .mapToObj(word -> EntryKind.SIGNERS.at(account, word))
+                .toList();
+        assertThat(words.stream().filter(word -> state.number(word) > 0))
+                .as("the length, and 33 bytes in words of six")
+                .containsExactlyElementsOf(words.subList(0, 7))
+                .containsExactlyElementsOf(
+                        StoredBytes.addresses(state, words::get).toList());
+        assertThat(StoredBytes.addresses(state, word -> EntryKind.NEXT_SIGNERS.at(account, word)))
+                .as("only the length of the signers of a recovery")
+                .hasSize(1);
+    }
+
+    @Test
+    void aKeyThatNoLongerSignsForItsAccountStillAdministersWithoutAFee() {
+        assertThat(send(FIRST, setKeys(Signers.of(BEN.publicKey()), 0))).isEmpty();
+        assertThat(send(ANNA, setKeys(Signers.of(BEN.publicKey()), 0))).isEmpty();
+        Recovery.Content content =
+                new Recovery.Content(spec.id(), 0, new Checkpoint(Slot.GENESIS, Hash.ZERO), List.of(CLEO.publicKey()));
+        Payload exclusion = new Payload.GoOn(new Recovery(content, List.of(content.sign(FIRST))));
+
+        assertThat(appoint(FIRST, BEN, MemberRole.MEMBER)).isEmpty();
+        assertThat(send(FIRST, exclusion)).isEmpty();
+        assertThat(send(ANNA, exclusion)).as("sent by no administrator").contains(Fault.WRONG_SIGNERS);
+        fee = Amount.of(1);
+        assertThat(appoint(FIRST, CLEO, MemberRole.MEMBER)).contains(Fault.WRONG_SIGNERS);
+    }
+
+    @Test
+    void aQuotaCanBeUsedToItsLastByteAndAdministrationNeedsNone() {
+        Transaction first = inscription(40_000);
+        assertThat(apply(first)).isEmpty();
+        long left = RuleSet.QUOTA_BYTES_MIN - first.sizeBytes();
+        assertThat(Quota.left(state, FIRST.publicKey())).hasValue(left);
+        int fitting = (int) left - (inscription(20_000).sizeBytes() - 20_000);
+
+        assertThat(apply(inscription(fitting + 1))).contains(Fault.QUOTA_USED_UP);
+        assertThat(apply(inscription(fitting))).isEmpty();
+        assertThat(appoint(FIRST, BEN, MemberRole.MEMBER)).isEmpty();
+        assertThat(state.usedBytes(FIRST.publicKey())).isEqualTo(RuleSet.QUOTA_BYTES_MIN);
+    }
+
+    @Test
+    void aUnitForEachStartedKibExemptsFromTheQuota() {
+        fee = Amount.of(2);
+        int fitting = 2_048 - (inscription(1_500).sizeBytes() - 1_500);
+
+        assertThat(Quota.charge(state, inscription(fitting))).isZero();
+        assertThat(Quota.charge(state, inscription(fitting + 1))).isEqualTo(2_049);
+        assertThat(Quota.left(Genesis.of(FIRST_RULES).state(), FIRST.publicKey()))
+                .isEmpty();
+    }
+
+    private Transaction inscription(int bytes) {
+        return body(FIRST, new Payload.Inscription(Bytes.wrap(new byte[bytes])), Optional.empty())
+                .sign(FIRST);
     }
 }

@@ -14,6 +14,7 @@ import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.StakeStateFixture;
 import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.payload.StakingRules;
 import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.KeyPair;
@@ -24,6 +25,7 @@ import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TwoVotes;
 
 final class StakeTransferTest {
     private final StakeStateFixture ledger = new StakeStateFixture();
@@ -141,6 +143,42 @@ final class StakeTransferTest {
                 .apply(Genesis.of(BlockFixture.SPEC).state(), Height.of(1), BlockFixture.MINER, List.of(stake));
 
         assertThat(result).isEqualTo(new StateTransition.Result.Refused(stake.id(), Fault.STAKING_UNKNOWN));
+    }
+
+    @Test
+    void aWithdrawalIsValidOnceMoreThanTheLockedBlocksHavePassed() {
+        Height at = ledger.next();
+        ledger.block(ledger.order(ALICE, new Payload.Unstake(ALICE.publicKey(), Amount.of(400))));
+        Transaction withdrawal = ledger.order(ALICE, new Payload.Withdrawal(ALICE.publicKey(), at, Amount.of(400)));
+
+        ledger.pass(StakeStateFixture.LOCKED - 1);
+        assertThat(fault(withdrawal)).contains(Fault.STAKE_LOCKED);
+        ledger.pass(1);
+        assertThat(fault(withdrawal)).isEmpty();
+        assertThat(new StakingRules(StakeStateFixture.SPEC).firstFree(at)).isEqualTo(ledger.next());
+    }
+
+    @Test
+    void eachVoteForTheLatestCheckpointEarnsTheRewardAndTheProducerAnEighth() {
+        ledger.pass(1);
+        BlockVotes late = ledger.votes(BOB);
+        ledger.pass(1);
+
+        ledger.block(late);
+        assertThat(balance(BOB)).isEqualTo(1_000_000);
+        ledger.block(ledger.votes(ALICE, BOB));
+
+        assertThat(List.of(balance(ALICE), balance(BOB))).containsOnly(1_000_008L);
+        assertThat(ledger.state().accounts().account(BlockFixture.MINER).balance())
+                .isEqualTo(Amount.of(4 * 50 + 2));
+    }
+
+    @Test
+    void guiltInAnotherNetworkIsNoGuiltHere() {
+        TwoVotes foreign = StakeStateFixture.guilt(BlockFixture.SPEC, ALICE);
+
+        assertThat(fault(ledger.block(new BlockVotes(List.of(), List.of(foreign)))))
+                .contains(Fault.BLOCK_GUILT);
     }
 
     private Optional<Fault> fault(Transaction transaction) {

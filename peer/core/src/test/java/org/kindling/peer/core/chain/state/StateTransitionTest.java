@@ -63,6 +63,9 @@ final class StateTransitionTest {
 
         assertThat(state.account(address(ALICE))).isEqualTo(new Account(Amount.of(1_000_000 - 11 - 33), 3));
         assertThat(state.account(address(CAROL)).balance()).isEqualTo(Amount.of(1_000_006));
+        assertThat(PayloadRules.paymentsOf(order(ALICE, 0, 10, many)))
+                .extracting(Payment::to)
+                .containsExactly(address(BOB), address(CAROL));
     }
 
     @Test
@@ -166,6 +169,14 @@ final class StateTransitionTest {
         assertThat(issuance.rewardAt(Height.of(4))).isLessThan(Amount.of(reward));
         assertThat(issuance.rewardAt(Height.of(5))).isEqualTo(Amount.ZERO);
         assertThat(issuance.rewardAt(Height.of((1L << 53) - 1))).isEqualTo(Amount.ZERO);
+    }
+
+    @Test
+    void genesisHasNoRewardAndWithoutOneTheSupplyStays() {
+        Issuance issuance = new Issuance(BlockFixture.spec(Amount.ZERO));
+
+        assertThat(issuance.supplyAt(Height.of(9))).isEqualTo(Amount.of(3_000_000));
+        assertThatThrownBy(() -> issuance.rewardAt(Height.GENESIS)).isInstanceOf(IllegalArgumentException.class);
     }
 
     /** Mostly valid transactions, some with a wrong nonce or too large an amount. */

@@ -1,6 +1,7 @@
 package org.kindling.peer.core.consensus.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.kindling.peer.core.consensus.finality.VoteFixture.checkpoint;
 import static org.kindling.peer.core.consensus.finality.VoteFixture.key;
 import static org.kindling.peer.core.consensus.finality.VoteFixture.vote;
@@ -10,9 +11,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Slot;
@@ -432,6 +439,195 @@ final class BranchFinalityTest {
                     .contains(branch.state().justified());
             assertThat(branch.state().finalised().slot().value()).isPositive();
         }
+    }
+
+    /** The parent is in slot 200 and the justified checkpoint in slot 2; every second slot has a checkpoint. */
+    @ParameterizedTest
+    @CsvSource({"2, false", "4, true", "66, true", "68, false", "136, false", "138, true"})
+    void aVoteIsTakenFor32CheckpointsAfterTheJustifiedOneAndBeforeTheParent(long target, boolean isTaken) {
+        BranchFixture branch = new BranchFixture(4, 2, Stall.WAIT);
+        branch.grow(3, 0, 1, 2);
+        branch.grow(200);
+        Vote vote = vote(3, branch.checkpoint(target == 2 ? 0 : 2), branch.checkpoint(target));
+
+        if (isTaken) {
+            assertThat(branch.allowed(201, List.of(vote))).containsExactly(vote);
+        } else {
+            assertThat(branch.refusal(201, vote)).isEqualTo(Fault.VOTE_OUT_OF_TIME);
+        }
+    }
+
+    @Test
+    void aBranchLagsOnceItsJustifiedCheckpointIsMoreThanThreeCheckpointsBehind() {
+        BranchFixture branch = new BranchFixture(4, 2, Stall.WAIT);
+        branch.grow(3, 0, 1, 2);
+
+        branch.grow(8);
+        assertThat(branch.state().laggingJustifiedSlot()).isEmpty();
+        branch.grow(9);
+        assertThat(branch.state().laggingJustifiedSlot()).contains(Slot.of(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"18, 4", "19, 3"})
+    void anExclusionNeedsAFinalCheckpointThatIsMoreThanEightCheckpointsOld(long slot, int validators) {
+        BranchFixture branch = new BranchFixture(4, 2, Stall.OPERATOR);
+        branch.grow(3, 0, 1, 2);
+        branch.grow(5, 0, 1, 2);
+
+        branch.growWithRecovery(slot, 2, List.of(key(3)));
+
+        assertThat(branch.state().voters().keys()).hasSize(validators);
+    }
+
+    /** Compares each weight with the section "Leak" of the ledger rules, with gaps between blocks and between votes. */
+    @Test
+    void weightLeaksAndReturnsByOnePartForEachCheckpoint() {
+        int interval = 2;
+        BranchFixture branch = new BranchFixture(10, interval, Stall.LEAK);
+        Random random = new Random(1);
+        List<Long> voted = new ArrayList<>();
+        long lost = 0;
+
+        for (long parent = 0, slot = 1; slot < 300; parent = slot, slot += random.nextInt(8) == 0 ? 7 : 1) {
+            boolean isPresent = slot > 40 && slot < 90 && random.nextInt(4) > 0;
+            List<Vote> votes = isPresent ? branch.allowed(slot, branch.votes(slot, 0)) : List.of();
+            votes.forEach(vote -> voted.add(vote.target().slot().value()));
+            branch.growWith(slot, votes);
+
+            List<Long> evaluated = LongStream.rangeClosed(
+                            parent - 2 * interval + 1, Math.min(parent, slot - 2 * interval))
+                    .filter(at -> at % interval == 0)
+                    .boxed()
+                    .toList();
+            long missed = evaluated.stream()
+                    .filter(at -> at > 8 * interval && !voted.contains(at))
+                    .count();
+            lost = Math.min(
+                    64,
+                    Math.max(
+                                    0,
+                                    lost
+                                            - evaluated.stream()
+                                                    .filter(voted::contains)
+                                                    .count())
+                            + missed);
+            assertThat(branch.state().voters().now().weightOf(key(0)))
+                    .as("weight in slot %s", slot)
+                    .isEqualTo((long) Math.ceil(1_000 * (64 - lost) / 64.0));
+        }
+        assertThat(lost).isEqualTo(64);
+    }
+
+    @Test
+    void aWaitingChangeNamesTheSuccessorsBeforeTheyVote() {
+        BranchFixture branch = new BranchFixture(2, 1, Stall.WAIT);
+        assertThat(branch.state().isChanging()).isFalse();
+
+        branch.grow(1, Map.of(key(0), 0L, key(1), 2_000L, key(2), 500L, key(3), 0L));
+
+        BranchFinality state = branch.state();
+        assertThat(state.isChanging()).isTrue();
+        assertThat(state.successors()).containsExactlyInAnyOrder(key(1), key(2)).isSorted();
+        assertThat(VoteFixture.keys(5)).filteredOn(state::mayPropose).containsExactly(key(0), key(1), key(2));
+        assertThat(VoteFixture.keys(5)).filteredOn(state::mayVote).containsExactly(key(0), key(1));
+    }
+
+    @Test
+    void theElectorateOfACheckpointIsThatOfItsBlock() {
+        BranchFixture branch = new BranchFixture(1, 1, Stall.WAIT);
+        branch.grow(1, Map.of(key(1), 1_000L, key(2), 0L));
+        branch.grow(2, 0);
+        branch.grow(3, 0);
+        assertThat(branch.state().isSupermajorityAlone(key(0))).isTrue();
+
+        branch.grow(4, 0);
+
+        assertThat(branch.state().isSupermajorityAlone(key(0))).isFalse();
+        assertThat(branch.state().mayVote(key(2))).as("without a stake").isFalse();
+        assertThat(branch.state().votersAt(Slot.of(3)).keys()).containsExactly(key(0));
+        assertThat(branch.state().votersAt(Slot.of(4))).isEqualTo(branch.state().voters());
+    }
+
+    @Test
+    void aBranchKnowsWhichValidatorsHaveVotedLately() {
+        BranchFixture branch = new BranchFixture(4, 1, Stall.WAIT);
+        branch.grow(5, 0);
+
+        assertThat(branch.state().hasVotedAfter(key(0), 3)).isTrue();
+        assertThat(branch.state().hasVotedAfter(key(0), 4)).isFalse();
+        assertThat(branch.state().hasVotedAfter(key(1), 3)).isFalse();
+    }
+
+    @Test
+    void atMost1024ChangesWait() {
+        BranchFixture branch = new BranchFixture(1, 1, Stall.WAIT);
+        branch.grow(1, VoteFixture.keys(1_024).stream().collect(Collectors.toMap(key -> key, key -> 5L)));
+        BranchFinality.Child more =
+                new BranchFinality.Child(Slot.of(2), VoteFixture.hash(1), List.of(), Map.of(key(0), 6L), List.of());
+
+        assertThat(branch.state().changesLeft()).isZero();
+        assertThat(branch.state().after(more).<Object>fold(after -> after, fault -> fault))
+                .isEqualTo(Fault.TOO_MANY_CHANGES);
+    }
+
+    @Test
+    void aProposerTakesVotesBySourceAndThenTheLatestTargetFirst() {
+        BranchFixture branch = new BranchFixture(1, 1, Stall.WAIT);
+        Vote old = vote(0, branch.checkpoint(0), branch.checkpoint(1));
+        Vote justifying = vote(0, branch.checkpoint(0), branch.checkpoint(2));
+        Vote following = vote(0, branch.checkpoint(2), branch.checkpoint(3));
+
+        assertThat(branch.allowed(4, List.of(following, old, justifying))).containsExactly(justifying, old, following);
+    }
+
+    @Test
+    void aProposerTakesNoMoreVotesThanFitIntoABlock() {
+        BranchFixture branch = new BranchFixture(20, 1, Stall.WAIT);
+        int[] all = IntStream.range(0, 20).toArray();
+        List<Vote> offered = IntStream.range(2, 30)
+                .mapToObj(slot -> branch.votes(slot, all))
+                .flatMap(List::stream)
+                .toList();
+
+        assertThat(branch.allowed(30, offered)).hasSize(BlockVotes.CAST_MAX);
+    }
+
+    @Test
+    void aBlockInTheSlotOfItsParentAndANegativeStakeAreErrors() {
+        BranchFixture branch = new BranchFixture(1, 1, Stall.WAIT);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> branch.growWith(0, List.of()));
+        assertThatIllegalArgumentException().isThrownBy(() -> branch.grow(1, Map.of(key(0), -1L)));
+    }
+
+    @Test
+    void votesInDifferentBlocksOfOneBranchAddUp() {
+        BranchFixture branch = new BranchFixture(4, 1, Stall.WAIT);
+        branch.grow(1);
+        List<Vote> votes = branch.votes(2, 0, 1, 2);
+        BranchFixture sibling = branch.fork();
+
+        branch.growWith(2, votes.subList(0, 2));
+        branch.growWith(3, votes.subList(2, 3));
+        sibling.growWith(3, votes.subList(2, 3));
+
+        assertThat(branch.state().justified()).isEqualTo(branch.checkpoint(1));
+        assertThat(sibling.state().justified()).isEqualTo(branch.checkpoint(0));
+    }
+
+    @Test
+    void aValidatorLeavesIfAnotherStaysButIsThenNoSuccessor() {
+        BranchFixture branch = new BranchFixture(2, 1, Stall.WAIT);
+        branch.grow(1, Map.of(key(0), 0L));
+        for (int slot = 2; slot <= 4; slot++) {
+            branch.grow(slot, 0, 1);
+        }
+        assertThat(branch.state().proposers().keys()).containsExactly(key(1));
+
+        branch.grow(5, Map.of(key(1), 0L));
+
+        assertThat(branch.state().hasSuccessors()).isFalse();
     }
 
     /** @return the contents that get a certificate through these votes */

@@ -115,4 +115,34 @@ final class SigningGuardTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> guard.onOwnVote(vote(1, checkpoint(9, 0), checkpoint(10, 1))));
     }
+
+    @Test
+    void theLastSlotOfTheListeningPeriodIsNotSigned() {
+        SigningGuard guard = new SigningGuard(VoteFixture.key(0), LastSigned.NOTHING, Slot.of(100), Slot.of(100), 1);
+
+        assertThat(guard.silence(from(90, 101))).contains(Silence.LISTENING);
+        assertThat(guard.silence(from(90, 102))).isEmpty();
+    }
+
+    @Test
+    void aClosedHistoryCountsEverySlotBeforeTheStartAsSigned() {
+        SigningGuard guard = new SigningGuard(VoteFixture.key(0), LastSigned.NOTHING, Slot.of(100), Slot.of(105), 1);
+
+        guard.closeHistory();
+
+        assertThat(guard.silence(from(90, 105))).contains(Silence.SIGNED_LATER);
+    }
+
+    @Test
+    void aVoteOfACopiedKeyIsFoundAmongTheLast255OwnOnes() {
+        SigningGuard guard = awake(5, 9);
+        for (int target = 10; target <= 300; target++) {
+            guard.signs(from(9, target));
+        }
+
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(45, 2))))
+                .isEqualTo(Origin.KNOWN);
+        assertThat(guard.onOwnVote(vote(0, checkpoint(9, 0), checkpoint(46, 2))))
+                .isEqualTo(Origin.DOPPELGANGER);
+    }
 }

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.peer.core.consensus.finality.VoteResult.Reason;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Certificate;
@@ -115,7 +118,6 @@ final class VoteBookTest {
         book.reach(Slot.of(1_000));
         List<Vote> afterAnOutage = book.votesForBlocks();
         book.justifiedInBlocks(one.slot());
-        book.reach(Slot.of(1_001));
 
         assertThat(afterAnOutage).extracting(Vote::target).containsExactly(one, one, one);
         assertThat(book.votesForBlocks()).isEmpty();
@@ -180,5 +182,67 @@ final class VoteBookTest {
         assertThat(book.add(vote(2, ROOT, checkpoint(9_000, 9_000)), FOUR))
                 .isEqualTo(new VoteResult.PassedOver(Reason.TOO_LATE));
         assertThat(cast(ROOT, checkpoint(10_001, 1), 0, 1, 2)).hasSize(1);
+    }
+
+    @Test
+    void aVoteCountsFromOneCheckpointBeforeItsSlotUntil32After() {
+        Vote oldest = vote(0, ROOT, checkpoint(69, 1));
+        Vote newest = vote(0, ROOT, checkpoint(101, 1));
+        book.reach(Slot.of(100));
+
+        assertThat(book.add(vote(0, ROOT, checkpoint(68, 1)), FOUR))
+                .isEqualTo(new VoteResult.PassedOver(Reason.TOO_LATE));
+        assertThat(book.contains(oldest)).isFalse();
+        book.add(newest, FOUR);
+        book.add(oldest, FOUR);
+
+        assertThat(List.of(68L, 69L, 101L, 102L))
+                .filteredOn(slot -> book.isInTime(Slot.of(slot)))
+                .containsExactly(69L, 101L);
+        assertThat(book.contains(oldest)).isTrue();
+        assertThat(book.votes()).containsExactly(oldest, newest);
+        assertThat(book.latestOf(VoteFixture.key(0))).contains(newest);
+    }
+
+    @Test
+    void aCertificateUnderOtherRulesIsIgnored() {
+        List<Vote> votes = certificate(1).votes().stream()
+                .map(VoteFixture::underOtherRules)
+                .toList();
+
+        assertThat(book.learn(Certificate.of(votes.get(0).content(), FOUR, votes)))
+                .isEmpty();
+    }
+
+    @Test
+    void atMost1024OldCertificatesAreKeptForBlocks() {
+        book.reach(Slot.of(2_000));
+
+        for (int slot = 1; slot <= 1_025; slot++) {
+            Certificate old = certificate(slot);
+            assertThat(book.learn(old)).contains(old);
+        }
+
+        assertThat(book.votesForBlocks()).hasSize(3 * 1_024);
+    }
+
+    /** The block that contained the votes may be replaced by one without them. */
+    @ParameterizedTest
+    @CsvSource({"1, 32, 3", "1, 33, 0", "0, 33, 3"})
+    void aCertificateIsDroppedOnlyWhenItIsOldAndInBlocks(long justified, long now, int offered) {
+        book.learn(certificate(1));
+        book.justifiedInBlocks(Slot.of(justified));
+        book.reach(Slot.of(now));
+
+        book.justifiedInBlocks(Slot.GENESIS);
+
+        assertThat(book.votesForBlocks()).hasSize(offered);
+    }
+
+    private static Certificate certificate(long slot) {
+        List<Vote> votes = Stream.of(0, 1, 2)
+                .map(voter -> vote(voter, ROOT, checkpoint(slot, 1)))
+                .toList();
+        return Certificate.of(votes.get(0).content(), FOUR, votes);
     }
 }

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -46,6 +48,7 @@ class CertificateTest {
     void votesOfOthersOrWithOtherContentAreRefused() {
         Vote notInElectorate = GOOD.content().sign(Samples.key(4));
         Vote otherContent = Samples.vote(4, 6);
+        Vote second = GOOD.content().sign(Samples.key(2));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Certificate.of(
@@ -53,10 +56,7 @@ class CertificateTest {
                         GOOD.electorate(),
                         List.of(GOOD.votes().get(0), GOOD.votes().get(1), notInElectorate)));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Certificate.of(
-                        GOOD.content(),
-                        GOOD.electorate(),
-                        List.of(otherContent, GOOD.votes().get(0), GOOD.votes().get(1))));
+                .isThrownBy(() -> Certificate.of(GOOD.content(), GOOD.electorate(), List.of(otherContent, second)));
     }
 
     @Test
@@ -80,6 +80,13 @@ class CertificateTest {
         assertThat(MessageCodec.size(new Message.Final(largest))).isLessThan(Frame.PAYLOAD_BYTES_MAX);
         assertThat(larger.fitsAMessage()).isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> CertificateCodec.encode(larger));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 99, false", "300, 100, true", "0, 0, false"})
+    void aThirdIsAtLeastAThirdOfSomeWeight(long total, long weight, boolean isThird) {
+        assertThat(Validators.of(Map.of(Samples.key(1).publicKey(), total)).isThird(weight))
+                .isEqualTo(isThird);
     }
 
     /** A certificate with this many signers of the largest possible weight and two different validator sets. */

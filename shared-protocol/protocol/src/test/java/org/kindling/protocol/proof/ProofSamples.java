@@ -133,7 +133,7 @@ public final class ProofSamples {
         steps.add(new ValidatorStep.Recovered(recovery(signer, absent), appointments));
     }
 
-    private Recovery recovery(int signer, int... absent) {
+    Recovery recovery(int signer, int... absent) {
         Recovery.Content content = new Recovery.Content(
                 charter.network(),
                 1,

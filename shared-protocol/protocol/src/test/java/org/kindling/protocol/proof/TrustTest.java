@@ -3,6 +3,7 @@ package org.kindling.protocol.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -12,19 +13,29 @@ import org.junit.jupiter.api.Test;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Samples;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Electorate;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.proof.ProofRefused.Reason;
 
 class TrustTest {
+    private static final Electorate FOUNDERS = Electorate.of(ProofSamples.validators(1, 2, 3, 4));
+
     private final ProofSamples chain = new ProofSamples(Voting.Stall.WAIT);
 
     @Test
     void followsChangesAndARecoveryFromTheFingerprintAlone() throws Exception {
-        Trust.Proven proven = verified(ProofSamples.everything());
+        Trust.Proven proven = verified(ProofCodec.decode(ProofCodec.encode(ProofSamples.everything())));
 
         assertThat(proven.accounts()).containsExactly(Map.entry(Samples.address(1), ProofSamples.ACCOUNT));
         assertThat(proven.transactions())
@@ -160,14 +171,10 @@ class TrustTest {
 
     @Test
     void refusesAnOlderProofAfterANewerOne() throws Exception {
-        Electorate founders = Electorate.of(ProofSamples.validators(1, 2, 3, 4));
-        LedgerProof older = chain.proof(founders, 1, 2, 3);
-        Trust later = verified(chain.proof(founders, 1, 2, 3)).next();
+        LedgerProof older = chain.proof(FOUNDERS, 1, 2, 3);
+        Trust later = verified(chain.proof(FOUNDERS, 1, 2, 3)).next();
 
-        assertThatThrownBy(() -> later.verify(older, SignatureRule.best()))
-                .isInstanceOfSatisfying(
-                        ProofRefused.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.STALE));
+        assertRefused(later, older, Reason.STALE);
     }
 
     @Test
@@ -201,6 +208,149 @@ class TrustTest {
         }
     }
 
+    @Test
+    void refusesAnotherCharterAndAMissingCertificate() {
+        LedgerProof proof = chain.proof(FOUNDERS, 1, 2, 3);
+        Charter other = new ProofSamples(Voting.Stall.LEAK).charter;
+
+        assertRefused(
+                Trust.inFounders(chain.charter),
+                proof.with(Optional.of(other), List.of(), List.of()),
+                Reason.OTHER_NETWORK);
+        assertRefused(
+                new LedgerProof(proof.charter(), List.of(), Optional.empty(), proof.header(), List.of(), List.of()),
+                Reason.INCOMPLETE);
+    }
+
+    /** A fork can have the validators and administrators of its origin. */
+    @Test
+    void refusesWhatTheSameKeysHaveSignedForAnotherNetwork() {
+        ProofSamples fork = new ProofSamples(Voting.Stall.LEAK);
+        LedgerProof foreign = fork.proof(FOUNDERS, 1, 2, 3);
+        LedgerProof own = chain.proof(FOUNDERS, 1, 2, 3);
+        ValidatorStep exclusion = new ValidatorStep.Recovered(fork.recovery(ProofSamples.ADMIN, 4), List.of());
+        ValidatorStep appointing =
+                new ValidatorStep.Recovered(chain.recovery(9, 4), List.of(fork.promotion(9, ProofSamples.ADMIN)));
+
+        assertRefused(foreign.with(own.charter(), List.of(), List.of()), Reason.OTHER_NETWORK);
+        assertRefused(own.with(own.charter(), List.of(), foreign.transactions()), Reason.OTHER_NETWORK);
+        assertRefused(own.with(own.charter(), List.of(exclusion), List.of()), Reason.OTHER_NETWORK);
+        assertRefused(own.with(own.charter(), List.of(appointing), List.of()), Reason.FORGED);
+    }
+
+    @Test
+    void onlyASignedPromotionByAnAdministratorToThatRoleCounts() {
+        MemberChange.Content content = new MemberChange.Content(
+                chain.charter.network(), Samples.key(9).publicKey(), Optional.of(MemberRole.VALIDATOR), 0);
+        RoleDecision.Promoted valid = (RoleDecision.Promoted) chain.promotion(9, ProofSamples.ADMIN);
+        List<Recovery.Approval> ofOtherContent = List.of(content.sign(Samples.key(ProofSamples.ADMIN)));
+        Recovery recovery = chain.recovery(9, 1, 2, 3);
+        LedgerProof proof = chain.proof(Electorate.of(ProofSamples.validators(4)), 4);
+
+        Map.of(
+                        chain.promotion(9, 4),
+                        Reason.UNTRUSTED,
+                        new RoleDecision.Promoted(new MemberChange(content, ofOtherContent)),
+                        Reason.FORGED,
+                        new RoleDecision.Promoted(
+                                new MemberChange(valid.change().content(), ofOtherContent)),
+                        Reason.FORGED)
+                .forEach((promotion, reason) -> assertRefused(
+                        proof.with(
+                                proof.charter(),
+                                List.of(new ValidatorStep.Recovered(recovery, List.of(promotion))),
+                                List.of()),
+                        reason));
+    }
+
+    @Test
+    void exactlyTwoThirdsOfTheTrustedWeightAreNotEnough() {
+        Validators three = ProofSamples.validators(1, 2, 3);
+        Trust trust = new Trust(chain.charter, Electorate.of(three).root(), Optional.of(three), Slot.GENESIS);
+
+        assertRefused(trust, chain.proof(Electorate.of(ProofSamples.validators(1, 2)), 1, 2), Reason.UNTRUSTED);
+    }
+
+    @Test
+    void stepsBeforeTheTrustedSlotHaveNoEffect() throws Exception {
+        ValidatorStep exclusion = new ValidatorStep.Recovered(chain.recovery(ProofSamples.ADMIN, 1, 2), List.of());
+        ValidatorStep early = chain.proof(Electorate.of(ProofSamples.validators(1, 2, 3)), 1, 2, 3)
+                .finality()
+                .orElseThrow();
+        Trust trust = verified(chain.proof(FOUNDERS, 1, 2, 3)).next();
+        LedgerProof proof = chain.proof(Electorate.of(ProofSamples.validators(2, 3, 4)), 2, 3, 4);
+
+        Trust next = trust.verify(
+                        proof.with(Optional.empty(), List.of(exclusion, early), List.of()), SignatureRule.best())
+                .next();
+
+        assertThat(next.validators()).contains(ProofSamples.validators(2, 3, 4));
+        LedgerProof ofTheRest = chain.proof(Electorate.of(ProofSamples.validators(3, 4)), 3, 4);
+        assertRefused(trust, ofTheRest.with(Optional.empty(), List.of(exclusion), List.of()), Reason.UNTRUSTED);
+    }
+
+    @Test
+    void refusesAStepThatIsLaterThanTheHeader() {
+        LedgerProof proof = chain.proof(FOUNDERS, 1, 2, 3);
+        ValidatorStep later = chain.proof(FOUNDERS, 1, 2, 3).finality().orElseThrow();
+
+        assertRefused(proof.with(proof.charter(), List.of(later), List.of()), Reason.STALE);
+    }
+
+    @Test
+    void withoutValidatorsAProofHasNoCertificateAndNothingIsFinalOrExpires() throws Exception {
+        LedgerProof certified =
+                chain.proof(FOUNDERS, 1, 2, 3).with(Optional.of(Charter.of(Samples.spec())), List.of(), List.of());
+
+        Trust.Proven proven = verified(new LedgerProof(
+                certified.charter(), List.of(), Optional.empty(), certified.header(), certified.accounts(), List.of()));
+
+        assertThat(proven.accounts()).containsValue(ProofSamples.ACCOUNT);
+        assertThat(proven.isFinal()).isFalse();
+        assertThat(proven.next().isExpired(Long.MAX_VALUE)).isFalse();
+        assertRefused(certified, Reason.FORGED);
+    }
+
+    @Test
+    void trustEnds400DaysAfterItsSlot() throws Exception {
+        Trust trust = verified(chain.proof(FOUNDERS, 1, 2, 3)).next();
+        long end = Samples.NOW_MILLIS + 10 * 2_000 + Duration.ofDays(400).toMillis();
+
+        assertThat(trust.isExpired(end)).isFalse();
+        assertThat(trust.isExpired(end + 1)).isTrue();
+    }
+
+    @Test
+    void aBalanceIsCurrentForTheIdleTimeSixteenCheckpointsAndTwoMinutes() {
+        NetworkSpec like = Samples.stakeSpec();
+        Voting voting = new Voting(
+                2_000,
+                3,
+                Voting.Stall.WAIT,
+                Voting.Staking.SIMPLE,
+                like.voting().founders());
+        Trust trust = Trust.inFounders(Charter.of(new NetworkSpec(
+                "slow", Samples.NOW_MILLIS, "kv", 1, like.rules(), Amount.ZERO, Amount.ZERO, List.of(), voting)));
+        Trust.Proven proven = new Trust.Proven(
+                trust,
+                Samples.block().header(),
+                Map.of(Trust.Proven.IDLE, new Account(Amount.ZERO, 3_600_000)),
+                List.of());
+        long end = Samples.NOW_MILLIS + 3_600_000 + 16 * 3 * 2_000 + 120_000;
+
+        assertThat(proven.isCurrent(end)).isTrue();
+        assertThat(proven.isCurrent(end + 1)).isFalse();
+    }
+
+    @Test
+    void aTransactionOfTheHeaderItselfHasNoHistory() {
+        Block block = Samples.block();
+
+        assertThat(Inclusion.of(block, 1, List.of()).isBelow(block.header())).isTrue();
+        assertThat(Inclusion.of(block, 1, List.of(Hash.ZERO)).isBelow(block.header()))
+                .isFalse();
+    }
+
     private boolean isAccepted(byte[] file) {
         try {
             LedgerProof proof = ProofCodec.decode(file);
@@ -216,7 +366,11 @@ class TrustTest {
     }
 
     private static void assertRefused(LedgerProof proof, Reason reason) {
-        assertThatThrownBy(() -> verified(proof))
+        assertRefused(Trust.inFounders(proof.charter().orElseThrow()), proof, reason);
+    }
+
+    private static void assertRefused(Trust trust, LedgerProof proof, Reason reason) {
+        assertThatThrownBy(() -> trust.verify(proof, SignatureRule.best()))
                 .isInstanceOfSatisfying(
                         ProofRefused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(reason));

@@ -51,7 +51,7 @@ public final class Store implements Closeable {
     private final SmallFile proposals;
     private final SnapshotStore snapshotStore;
     private final DiskIndex index;
-    private final SettledTransactions settled = new SettledTransactions();
+    private final ObsoleteTransactions obsolete = new ObsoleteTransactions();
     private final Consumer<DiskReport> reports;
 
     private Store(
@@ -140,9 +140,9 @@ public final class Store implements Closeable {
         Optional<Snapshot> snapshot = new LongReplay(spec, blocks, snapshotStore, reports)
                 .run(snapshotStore.newest(blocks.headers(), blocks.frozen()));
         List<Transaction> transactions = own.transactions();
-        snapshot.ifPresent(newest -> settled.note(newest, transactions));
+        snapshot.ifPresent(newest -> obsolete.note(newest, transactions));
         List<DroppedTransaction> droppedBefore = savedDropped();
-        settled.dropped(droppedBefore);
+        obsolete.dropped(droppedBefore);
         return new StoredState(
                 blocks.headers(),
                 snapshot,
@@ -189,7 +189,7 @@ public final class Store implements Closeable {
         }
         own.append(batch.transactions, batch.sequence, batch.signed, batch.finals);
         if (batch.dropped != null) {
-            settled.dropped(batch.dropped);
+            obsolete.dropped(batch.dropped);
             dropped.write(DroppedFile.encode(batch.dropped));
         }
         if (batch.proposals != null) {
@@ -200,9 +200,9 @@ public final class Store implements Closeable {
         }
         if (batch.snapshot != null) {
             snapshotStore.write(batch.snapshot.snapshot());
-            settled.forget(batch.snapshot, own);
+            obsolete.forget(batch.snapshot, own);
         }
-        settled.proceed(own);
+        obsolete.proceed(own);
     }
 
     /** Why {@link #persistAll} failed. */

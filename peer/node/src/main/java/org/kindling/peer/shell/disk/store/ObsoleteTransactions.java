@@ -18,29 +18,29 @@ import org.kindling.protocol.ledger.Transaction;
 
 /**
  * Finds own transactions that can be removed from the {@link OwnLog}: dropped ones, and those whose nonce was used, or
- * which had expired, in both the newest snapshot and an earlier one that is final.
+ * which had expired, in both the newest state file and an earlier one that is final.
  *
- * <p>Rationale: a snapshot is taken every thousand blocks or so, so the log, which is read at every start, stays short.
+ * <p>Rationale: a state file is saved about every thousand blocks, so the log, which each start reads, stays short.
  *
  * <p>A search looks at a few transactions after each write. Rationale: votes wait for the disk, too.
  */
-final class SettledTransactions {
+final class ObsoleteTransactions {
     private static final int CHECKED_AT_ONCE = 500;
 
-    private Set<Hash> settledBefore = new HashSet<>();
-    /** The block of the snapshot in which these are settled. */
+    private Set<Hash> obsoleteBefore = new HashSet<>();
+    /** The block of the state file in which these are obsolete. */
     private Optional<Hash> base = Optional.empty();
 
     private Height baseHeight = Height.GENESIS;
     private List<DroppedTransaction> dropped = List.of();
     private @Nullable Search search;
 
-    /** Compares the transactions in the log with this snapshot. */
+    /** Compares the transactions in the log with this state file. */
     private static final class Search {
         private final Snapshot snapshot;
         private final List<Hash> ids;
         private final Map<Address, Long> nonces = new HashMap<>();
-        private final Set<Hash> settled = new HashSet<>();
+        private final Set<Hash> obsolete = new HashSet<>();
         private int checked;
 
         Search(Snapshot snapshot, List<Hash> ids) {
@@ -65,17 +65,17 @@ final class SettledTransactions {
                         sender -> snapshot.state().account(sender).nonce());
                 if (transaction.body().nonce() < nextNonce
                         || transaction.body().expiry().compareTo(snapshot.height()) < 0) {
-                    settled.add(transaction.id());
+                    obsolete.add(transaction.id());
                 }
             }
         }
     }
 
-    /** Uses this snapshot as the one that later ones are compared with. */
+    /** Uses this state file as the one that later ones are compared with. */
     void note(Snapshot snapshot, List<Transaction> own) {
         Search first = new Search(snapshot, List.of());
         first.check(own);
-        settledBefore = first.settled;
+        obsoleteBefore = first.obsolete;
         startAt(snapshot);
     }
 
@@ -89,13 +89,13 @@ final class SettledTransactions {
         dropped = latest;
     }
 
-    /** Starts to remove from the log what is settled in this snapshot and was in an earlier, final one. */
+    /** Starts to remove from the log what is obsolete in this state file and was in an earlier, final one. */
     void forget(StoredEntry.StateSnapshot entry, OwnLog own) throws IOException {
         while (search != null) {
             proceed(own);
         }
         if (base.isEmpty() || !base.equals(entry.earlier())) {
-            settledBefore = new HashSet<>();
+            obsoleteBefore = new HashSet<>();
         } else if (baseHeight.isAbove(entry.finalHeight())) {
             return;
         }
@@ -112,11 +112,11 @@ final class SettledTransactions {
         current.check(own);
         if (current.isDone()) {
             search = null;
-            settledBefore.retainAll(current.settled);
-            dropped.stream().map(DroppedTransaction::id).filter(own::contains).forEach(settledBefore::add);
-            own.forget(settledBefore);
-            current.settled.removeAll(settledBefore);
-            settledBefore = current.settled;
+            obsoleteBefore.retainAll(current.obsolete);
+            dropped.stream().map(DroppedTransaction::id).filter(own::contains).forEach(obsoleteBefore::add);
+            own.forget(obsoleteBefore);
+            current.obsolete.removeAll(obsoleteBefore);
+            obsoleteBefore = current.obsolete;
         }
     }
 }

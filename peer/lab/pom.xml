@@ -46,9 +46,18 @@
     <!-- .ci/run has the stories in a build of their own. -->
     <profile>
       <id>without-stories</id>
-      <properties>
-        <skipITs>true</skipITs>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>**/*Story.java</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -4,6 +4,10 @@ import static org.kindling.api.ApiRoute.change;
 import static org.kindling.api.ApiRoute.get;
 
 import org.kindling.api.ApiRoute.Method;
+import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.books.RequestsAnswer;
+import org.kindling.api.books.SettingAnswer;
 import org.kindling.api.chain.BlocksAnswer;
 import org.kindling.api.chain.BranchesAnswer;
 import org.kindling.api.chain.CertificateAnswer;
@@ -95,6 +99,13 @@ public final class PeerRoutes {
 
     public static final ApiRoute<Void, ForecastAnswer> FORECAST =
             get("/v1/members/{key}/forecast", ForecastAnswer.class, "role");
+
+    public static final ApiRoute<Void, BooksAnswer> BOOKS = get("/v1/books", BooksAnswer.class);
+    public static final ApiRoute<Void, SettingAnswer> SETTING =
+            get("/v1/settings/{name}", SettingAnswer.class, "member");
+    public static final ApiRoute<Void, RequestsAnswer> REQUESTS =
+            get("/v1/requests", RequestsAnswer.class, "account", "alive", "before", "count");
+    public static final ApiRoute<Void, RequestAnswer> REQUEST = get("/v1/requests/{id}", RequestAnswer.class);
 
     public static final ApiRoute<Void, PeersAnswer> PEERS = get("/v1/peers", PeersAnswer.class);
 

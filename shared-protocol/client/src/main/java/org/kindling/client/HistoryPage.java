@@ -120,6 +120,7 @@ public record HistoryPage(Answer<HistoryAnswer> answer, Optional<HistoryQuery> n
                 line.reference(),
                 line.payment(),
                 line.to(),
-                line.notarised());
+                line.notarised(),
+                line.booking());
     }
 }

@@ -86,6 +86,11 @@ public final class KindlingClient {
         return peer;
     }
 
+    /** Bookings, requests, standing orders and settings. */
+    public Books books() {
+        return new Books(this, retryTimeout);
+    }
+
     /** The rules of the network, as they were when the client connected. */
     public NetworkAnswer network() {
         return network;
@@ -253,7 +258,7 @@ public final class KindlingClient {
         return parse(address).text(network.addressPrefix());
     }
 
-    private Address parse(String address) {
+    Address parse(String address) {
         try {
             return Address.parse(network.addressPrefix(), address);
         } catch (MalformedException e) {

@@ -121,16 +121,27 @@ public enum Fault {
     RULE_CHANGE_FORGED(Blame.HOSTILE, "a change of the rules with an invalid signature"),
 
     // version 2 of the rules
-    RULES_TOO_OLD(Blame.NONE, "a transaction that needs version 2 of the rules"),
+    RULES_TOO_OLD(Blame.NONE, "a transaction that needs a later version of the rules"),
     WRONG_SIGNERS(Blame.NONE, "a transaction that is not signed by the present keys of its account"),
     RECOVERY_NOT_CHOSEN(Blame.NONE, "a recovery of an account whose owner has not allowed it"),
     KEYS_CHANGED_SINCE(Blame.NONE, "a recovery that was decided before another change of the keys"),
     QUOTA_USED_UP(Blame.NONE, "a transaction without a fee beyond today's free bytes"),
     NOT_AWAITED(Blame.NONE, "a sign of life of a key that is not a newly appointed validator"),
     NOTICE_NEEDED(Blame.NONE, "an administrator is removed by another one only two days after a notice"),
-    NOT_PRIVATE(Blame.NONE, "a new secret for a network that has none"),
+    NOT_PRIVATE(Blame.NONE, "a new secret or private debts in a network that is not private"),
     INHERITANCE_OPEN(Blame.NONE, "a transaction in a fork that does not have all its balances yet"),
     NOT_INHERITED(Blame.NONE, "balances that this network does not inherit"),
+
+    // version 3 of the rules
+    NO_TREASURY(Blame.NONE, "a transaction that needs a treasury, in a network that has none"),
+    TREASURY_NAMED(Blame.NONE, "a second treasury"),
+    WRONG_DIRECTION(Blame.NONE, "a booking whose kind does not fit its payer and payee"),
+    ALREADY_BOOKED(Blame.NONE, "a booking or request that was made before"),
+    UNKNOWN_REQUEST(Blame.NONE, "a request that the ledger does not know"),
+    REQUEST_CLOSED(Blame.NONE, "a request that was answered or ended before"),
+    NOT_A_PARTY(Blame.NONE, "an answer to a request that only the other side can give"),
+    NOT_DUE(Blame.NONE, "a claim for periods that are not the next due ones"),
+    SIGNER_REMOVED(Blame.NONE, "a transaction of the treasury or a shared account that a removed member has signed"),
 
     // snapshots
     BLOCK_NOT_VOUCHED(Blame.NONE, "a chain without the block that the invitation names"),
@@ -196,6 +207,11 @@ public enum Fault {
             case RULES_TOO_OLD -> "the network must upgrade first: kindling network upgrade";
             case WRONG_SIGNERS -> "'kindling wallet keys' lists the keys that sign for the account";
             case QUOTA_USED_UP -> "pay a fee of one unit per KiB, or send it after midnight UTC";
+            case NO_TREASURY -> "an administrator names one with 'kindling treasury adopt'";
+            case WRONG_DIRECTION ->
+                "the treasury pays deposits, expenses and write-offs, and receives withdrawals and dues";
+            case SIGNER_REMOVED ->
+                "an administrator readmits that member, or gives the treasury new signers with 'kindling member recover'";
             case INHERITANCE_OPEN -> "wait until the founder's peer has sent them";
             case BLOCK_NOT_VOUCHED -> "ask for a new invitation, and start the peer with it";
             case CERTIFICATE_TOO_OLD -> "show certificates in the order of their slots";

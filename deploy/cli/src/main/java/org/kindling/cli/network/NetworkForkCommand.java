@@ -172,10 +172,6 @@ final class NetworkForkCommand implements Runnable {
         return switch (left.what()) {
             case ADMIN_ROLE -> "the role of " + owner + " as an administrator";
             case VALIDATOR_ROLE -> "the role of " + owner + " as a validator";
-            case REMOVAL -> "the removal of " + owner + ", which is no member, but can use a new invitation";
-            case REMOVAL_OF_SIGNER ->
-                "the lock-out of " + owner + ", which signs for the account of a member, and so can read the fork until"
-                        + " 'kindling wallet set-keys' replaces it there";
             case KEY_RECOVERY ->
                 "the unfinished recovery of the keys of " + owner + "; 'kindling member recover' starts it again";
             case STAKE -> "the stakes of " + owner + ", which return to its balance";

@@ -209,7 +209,13 @@ public final class VerifyCommand implements Runnable {
                     RECOVER_KEYS,
                     READY,
                     RENEW_SECRET,
-                    INHERIT -> Optional.empty();
+                    INHERIT,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> Optional.empty();
         };
         return stored.filter(name -> !name.isEmpty()).map(MemberName::shown);
     }

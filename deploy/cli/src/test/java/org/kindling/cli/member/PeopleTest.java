@@ -118,6 +118,9 @@ final class PeopleTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(member.get("balance").asLong()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty()));
         }
         return new People(examples.get("network").asText(), members);

@@ -87,6 +87,7 @@ public final class PeerNode implements PeerAccess {
     private final EventWaits waits;
     private final CoreLoop loop;
     private final AddressWatch addressWatch;
+    private final Collector collector;
     private final DuplicateNode duplicateNode = new DuplicateNode();
     private volatile Optional<AbsentKey> absentKey = Optional.empty();
     private volatile Optional<WalletsAnswer.Listener> publicListener = Optional.empty();
@@ -151,6 +152,8 @@ public final class PeerNode implements PeerAccess {
         this.waits = new EventWaits(openDirectory.spec().blockIntervalMillis());
         this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
+        this.collector =
+                new Collector(facilities.vertx(), this, () -> clock.now().toEpochMilli());
         transport.onSameKey(this::sameKeyProven);
     }
 
@@ -333,6 +336,7 @@ public final class PeerNode implements PeerAccess {
                 isEnding = true;
                 isClosingDown = true;
                 addressWatch.stop();
+                collector.stop();
                 signerRecorder.ifPresent(SignerRecorder::cancel);
                 loop.stop();
                 pendingSubmissions.end();
@@ -396,6 +400,7 @@ public final class PeerNode implements PeerAccess {
         facilities.vertx().setPeriodic(INDEX_RETRY_MILLIS, this::retryIndex);
         facilities.vertx().setPeriodic(NatWarning.CHECK_MILLIS, this::warnOfNat);
         addressWatch.start();
+        collector.start();
     }
 
     /** Asks the router to forward the listening port, until the peer ends. */
@@ -517,6 +522,7 @@ public final class PeerNode implements PeerAccess {
         }
         isClosingDown = true;
         addressWatch.stop();
+        collector.stop();
         signerRecorder.ifPresent(SignerRecorder::cancel);
         signalling.close();
         Future<?> withdrawn = Future.join(seeds.close(), unmapPort());

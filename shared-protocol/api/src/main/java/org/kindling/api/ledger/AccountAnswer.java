@@ -12,8 +12,15 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param nonce of the next transaction, ignoring the mempool
  * @param nextNonce of the next transaction after the pending ones, up to the first gap
  * @param keys absent if the account has never changed them
+ * @param debt what it owes, while its balance is 0; otherwise absent
  */
-public record AccountAnswer(String address, long balance, long nonce, long nextNonce, Optional<Keys> keys) {
+public record AccountAnswer(
+        String address, long balance, long nonce, long nextNonce, Optional<Keys> keys, Optional<Long> debt) {
+    /** The balance less the debt. */
+    public long net() {
+        return balance - debt.orElse(0L);
+    }
+
     /**
      * @param firstKey gives the account its address, and is the sender of its transactions
      * @param sequence how often the keys have changed, recoveries included

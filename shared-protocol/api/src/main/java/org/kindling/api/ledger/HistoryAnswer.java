@@ -3,6 +3,7 @@ package org.kindling.api.ledger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.books.BookingSummary;
 import org.kindling.protocol.crypto.Hash;
 
 /**
@@ -43,5 +44,6 @@ public record HistoryAnswer(String address, long indexedTo, List<Line> lines, Op
             Optional<String> reference,
             Optional<Hash> payment,
             Optional<List<String>> to,
-            Optional<Hash> notarised) {}
+            Optional<Hash> notarised,
+            Optional<BookingSummary> booking) {}
 }

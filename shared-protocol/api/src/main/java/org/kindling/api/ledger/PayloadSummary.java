@@ -71,6 +71,39 @@ public sealed interface PayloadSummary {
     /** @param accountsWithKeys the number of those that have changed their keys */
     record InheritedPart(int balances, long units, int members, int accountsWithKeys) {}
 
+    /** Opens requests; the sender is the payee. A booking and a paid request are a {@link Transfer}. */
+    record Ask(List<Asked> asks) implements PayloadSummary {}
+
+    /** @param amount for each period */
+    record Asked(Hash request, String payer, long amount) {}
+
+    /**
+     * Consents to an order, or declines, withdraws or stops a request.
+     *
+     * @param answer {@code accept}, {@code decline}, {@code withdraw} or {@code stop}
+     */
+    record Answer(String answer) implements PayloadSummary {}
+
+    /** Moves due periods of a standing order; its sender is neither payer nor payee. */
+    record Collect(Collected collects) implements PayloadSummary {}
+
+    /** @param date the first day of the first of these periods; absent for a single payment */
+    record Collected(String from, String to, long amount, Optional<String> date, int periods) {}
+
+    /**
+     * One signer acts on requests for a shared account.
+     *
+     * @param act {@code ask}, or an answer
+     */
+    record Cosign(String signsFor, String act, List<Hash> requests) implements PayloadSummary {}
+
+    /**
+     * A vote for a setting.
+     *
+     * @param value absent for the default
+     */
+    record Configure(String setting, Optional<PublicKey> member, Optional<Long> value) implements PayloadSummary {}
+
     /** A payload of a later release. */
     record Unknown() implements PayloadSummary {}
 }

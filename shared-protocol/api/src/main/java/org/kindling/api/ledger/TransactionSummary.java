@@ -3,6 +3,7 @@ package org.kindling.api.ledger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.books.BookingSummary;
 import org.kindling.api.json.JsonInline;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -25,7 +26,8 @@ public record TransactionSummary(
         @JsonInline PayloadSummary payload,
         Optional<String> reference,
         Optional<Instant> expiresAt,
-        Optional<List<PublicKey>> signedBy) {
+        Optional<List<PublicKey>> signedBy,
+        Optional<BookingSummary> booking) {
     /** The payments of a transfer; none for any other payload. */
     public List<PayloadSummary.Payment> payments() {
         return payload instanceof PayloadSummary.Transfer transfer ? transfer.payments() : List.of();

@@ -21,6 +21,9 @@ import org.kindling.protocol.identity.NodeId;
  * @param freeBytes what it may still write today without a fee; absent if there is no quota
  * @param machine only in the list of members: true for a key that is {@linkplain People#isMachine no payee}; otherwise
  *     absent
+ * @param debt what it owes, while its balance is 0; otherwise absent
+ * @param creditLimit what it may owe; absent if that is nothing
+ * @param treasury true for the first key of the club's account; otherwise absent
  */
 public record MemberAnswer(
         PublicKey key,
@@ -36,7 +39,10 @@ public record MemberAnswer(
         Optional<Instant> noticeDue,
         Optional<Long> freeBytes,
         Optional<Long> balance,
-        Optional<Boolean> machine) {
+        Optional<Boolean> machine,
+        Optional<Long> debt,
+        Optional<Long> creditLimit,
+        Optional<Boolean> treasury) {
     /**
      * Whether the peer of a key runs, as far as the answering peer can tell.
      *
@@ -122,6 +128,9 @@ public record MemberAnswer(
                 noticeDue,
                 freeBytes,
                 balance,
-                isMachine);
+                isMachine,
+                debt,
+                creditLimit,
+                treasury);
     }
 }

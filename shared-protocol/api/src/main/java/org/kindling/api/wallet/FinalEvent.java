@@ -27,16 +27,20 @@ public record FinalEvent(
         STAKE,
         KEYS,
         /** Members, validators, the secret, and what a fork inherits. */
-        ADMINISTRATION;
+        ADMINISTRATION,
+        /** A request or an answer to one that moves no units. */
+        REQUEST;
 
         public static Kind of(Payload payload) {
             return switch (PayloadKind.of(payload)) {
-                case TRANSFER -> PAYMENT;
+                case TRANSFER, BOOKING, COLLECT -> PAYMENT;
+                case ASK, COSIGN -> REQUEST;
+                case ANSWER -> ((Payload.Answer) payload).pays() ? PAYMENT : REQUEST;
                 case NOTARISATION -> NOTARISATION;
                 case INSCRIPTION -> INSCRIPTION;
                 case STAKE, UNSTAKE, WITHDRAWAL -> STAKE;
                 case SET_KEYS, RECOVER_KEYS -> KEYS;
-                case EXCLUSION, JOIN, CHANGE_MEMBER, READY, RENEW_SECRET, RENAME, INHERIT -> ADMINISTRATION;
+                case EXCLUSION, JOIN, CHANGE_MEMBER, READY, RENEW_SECRET, RENAME, INHERIT, CONFIGURE -> ADMINISTRATION;
             };
         }
     }

@@ -46,7 +46,7 @@ final class RouteClientIT {
         serve(exchange -> answer(exchange, 200, ACCOUNT));
 
         assertThat(client.call(PeerRoutes.ACCOUNT.at("kd1")))
-                .isEqualTo(new AccountAnswer("kd1", 25, 0, 1, Optional.empty()));
+                .isEqualTo(new AccountAnswer("kd1", 25, 0, 1, Optional.empty(), Optional.empty()));
         assertThat(client.answer(PeerRoutes.ACCOUNT.at("kd1")).text()).isEqualTo(ACCOUNT);
 
         assertThat(requests.get(1).getRemoteAddress()).isEqualTo(requests.get(0).getRemoteAddress());

@@ -85,7 +85,9 @@ public enum Domain {
     /** What a wallet signs to read a private network. */
     SIGN_IN("kindling/sign-in"),
     /** The checksum of a wallet link. */
-    WALLET_LINK("kindling/wallet-link");
+    WALLET_LINK("kindling/wallet-link"),
+    /** The id of a request, and the entries of the state that hold a club's books. */
+    BOOKS("kindling/books");
 
     private static final int TAG_LENGTH_MAX = 255;
 

@@ -83,7 +83,51 @@ public enum EntryKind {
     /** The units that an owner has unstaked at one height, until it withdraws them. */
     LEAVING(Domain.BOND, 2, Scope.BOND),
     /** 1 for a validator after proof of its guilt; it has no owner. */
-    GUILT(Domain.BOND, 3, Scope.BOND);
+    GUILT(Domain.BOND, 3, Scope.BOND),
+    /** For how many milliseconds in all nothing could be written. */
+    PAUSED(Domain.RULES, 24, Scope.NETWORK),
+    /** From when on the time without a further block is a pause. */
+    PAUSE_BEGIN(Domain.RULES, 25, Scope.NETWORK),
+    /** {@link #PAUSED} when the time in another entry was set; it belongs to the address of that entry. */
+    PAUSED_BEFORE(Domain.RULES, 26, Scope.ACCOUNT),
+    /** The next ends of periods, one in each word, ascending; each less {@link #PAUSED}. */
+    DEADLINES(Domain.RULES, 27, Scope.NETWORK_WORDS),
+    /** The sum of all balances less all debts; only in a network with members. */
+    SUPPLY(Domain.RULES, 28, Scope.NETWORK),
+    /** A value that too few have voted for, then their keys, in words; it belongs to the address of the setting. */
+    PROPOSAL(Domain.RULES, 29, Scope.ACCOUNT),
+    /** The chosen length of a stall. Like all settings: the value + 1, or 0 for the default. */
+    STALL(Domain.RULES, 30, Scope.NETWORK),
+    /** The slot in which that was last changed. */
+    STALL_CHANGED(Domain.RULES, 31, Scope.NETWORK),
+    /** The length of a stall by the last final change, in milliseconds. */
+    STALL_IN_FORCE(Domain.RULES, 32, Scope.NETWORK),
+    /** The chosen size of blocks, a setting. */
+    BLOCK_SIZE(Domain.RULES, 33, Scope.NETWORK),
+    /** The first key of the treasury, in words. */
+    TREASURY(Domain.BOOKS, 16, Scope.NETWORK_WORDS),
+    /** What an account owes. Its balance is 0 meanwhile. */
+    DEBT(Domain.BOOKS, 17, Scope.ACCOUNT),
+    /** The sum of all debts. */
+    DEBTS(Domain.BOOKS, 18, Scope.NETWORK),
+    /** What a member may owe, a setting. */
+    LIMIT(Domain.BOOKS, 19, Scope.KEY),
+    /** The same for members without a limit of their own. */
+    DEFAULT_LIMIT(Domain.BOOKS, 20, Scope.NETWORK),
+    /** 1 once any limit was set. Rationale: until then a payment needs no look-up of its own. */
+    ANY_LIMIT(Domain.BOOKS, 21, Scope.NETWORK),
+    /** Whether phones read only their own accounts, a setting. */
+    PRIVATE_DEBTS(Domain.BOOKS, 22, Scope.NETWORK),
+    /** The {@link org.kindling.protocol.ledger.Progress} of a request, by its id. */
+    REQUEST(Domain.BOOKS, 23, Scope.MARK),
+    /** 1 for a mark that an account has used in a booking. */
+    BOOKED(Domain.BOOKS, 24, Scope.MARK),
+    /** 1 once a signer has voted for a request, by {@link #vote}. */
+    COSIGNED(Domain.BOOKS, 27, Scope.MARK),
+    /** How often a member was removed, then the time of each removal, one in each word. */
+    REMOVALS(Domain.BOOKS, 25, Scope.ACCOUNT),
+    /** How many orders were agreed. Its history has a line for each transaction that may bring a new request. */
+    REQUESTS(Domain.BOOKS, 26, Scope.NETWORK);
 
     /** The value of an {@link #INVITATION} that administrators have withdrawn. */
     public static final long WITHDRAWN = Long.MAX_VALUE >>> 11;
@@ -102,7 +146,9 @@ public enum EntryKind {
         KEY,
         /** A value of an account in numbered words; a plain number is word 0. */
         ACCOUNT,
-        BOND
+        BOND,
+        /** A hash that belongs to an account. */
+        MARK
     }
 
     private final Domain domain;
@@ -118,6 +164,11 @@ public enum EntryKind {
     /** The first six bytes of the id of a transaction, by which a wallet knows that no later one changed a name. */
     public static long mark(Hash transaction) {
         return transaction.bytes().longAt(0) >>> Short.SIZE;
+    }
+
+    /** The mark of the vote of a signer for a request. */
+    public static Hash vote(Hash request, PublicKey signer) {
+        return Hash.tagged(Domain.BOOKS, new byte[] {(byte) 253}, request.toArray(), signer.toArray());
     }
 
     public Scope scope() {
@@ -144,6 +195,11 @@ public enum EntryKind {
     /** One word of a value of an account. */
     public Address at(Address account, int word) {
         return address(Scope.ACCOUNT, new byte[] {code}, account.bytes().toArray(), new byte[] {(byte) word});
+    }
+
+    /** The entry of a request to an account, or of a mark that it has used. */
+    public Address at(Address account, Hash mark) {
+        return address(Scope.MARK, new byte[] {code}, account.bytes().toArray(), mark.toArray());
     }
 
     /** The entry of a bond. */

@@ -40,7 +40,13 @@ public enum Feature {
     /** A network can inherit balances and members from another. */
     FORKS(2),
     /** A spec can name its unit. */
-    UNITS(2);
+    UNITS(2),
+    /** A treasury, credit, kinds of bookings, requests and standing orders. */
+    BOOKS(3),
+    /** A network can choose the length of a stall and the size of its blocks. */
+    SETTINGS(3),
+    /** Periods for objections pause while nothing can be written. */
+    PAUSES(3);
 
     private final int firstVersion;
 

@@ -31,4 +31,22 @@ public interface PayloadCases<R> extends Payload.Cases<R> {
 
     @Override
     R inherit(PayloadV2.Inherit payload);
+
+    @Override
+    R booking(Payload.Booking payload);
+
+    @Override
+    R ask(Payload.Ask payload);
+
+    @Override
+    R answer(Payload.Answer payload);
+
+    @Override
+    R collect(Payload.Collect payload);
+
+    @Override
+    R configure(Payload.Configure payload);
+
+    @Override
+    R cosign(Payload.Cosign payload);
 }

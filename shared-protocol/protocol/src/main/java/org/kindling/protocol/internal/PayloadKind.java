@@ -20,7 +20,13 @@ public enum PayloadKind {
     READY,
     RENEW_SECRET,
     RENAME,
-    INHERIT;
+    INHERIT,
+    BOOKING,
+    ASK,
+    ANSWER,
+    COLLECT,
+    CONFIGURE,
+    COSIGN;
 
     private static final PayloadCases<PayloadKind> KINDS = new PayloadCases<>() {
         @Override
@@ -96,6 +102,36 @@ public enum PayloadKind {
         @Override
         public PayloadKind inherit(PayloadV2.Inherit payload) {
             return INHERIT;
+        }
+
+        @Override
+        public PayloadKind booking(Payload.Booking payload) {
+            return BOOKING;
+        }
+
+        @Override
+        public PayloadKind ask(Payload.Ask payload) {
+            return ASK;
+        }
+
+        @Override
+        public PayloadKind answer(Payload.Answer payload) {
+            return ANSWER;
+        }
+
+        @Override
+        public PayloadKind collect(Payload.Collect payload) {
+            return COLLECT;
+        }
+
+        @Override
+        public PayloadKind configure(Payload.Configure payload) {
+            return CONFIGURE;
+        }
+
+        @Override
+        public PayloadKind cosign(Payload.Cosign payload) {
+            return COSIGN;
         }
     };
 

@@ -3,10 +3,14 @@ package org.kindling.protocol.internal;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MemberChange;
 
@@ -27,6 +31,38 @@ public final class Payloads {
         return transfer(transaction.body().payload())
                 .map(Payload.Transfer::payments)
                 .orElse(List.of());
+    }
+
+    /** The requests that a transaction opens, or is about. */
+    public static List<Request> requests(TransactionBody body) {
+        Payload payload = body.payload();
+        return switch (PayloadKind.of(payload)) {
+            case ASK -> ((Payload.Ask) payload).requests(Address.of(body.sender()));
+            case ANSWER -> List.of(((Payload.Answer) payload).request());
+            case COLLECT -> List.of(((Payload.Collect) payload).order());
+            case COSIGN -> ((Payload.Cosign) payload).requests();
+            case INHERIT -> ((PayloadV2.Inherit) payload).part().books().requests();
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    JOIN,
+                    CHANGE_MEMBER,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME,
+                    BOOKING,
+                    CONFIGURE -> List.of();
+        };
+    }
+
+    public static Optional<Payload.Booking> booking(Payload payload) {
+        return payload instanceof Payload.Booking booking ? Optional.of(booking) : Optional.empty();
     }
 
     /** The hash that a payload notarises. */

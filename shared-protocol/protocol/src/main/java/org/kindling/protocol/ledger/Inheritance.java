@@ -2,8 +2,10 @@ package org.kindling.protocol.ledger;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -30,7 +32,7 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
      *
      * @param keys of the accounts that have changed them
      */
-    public record Part(List<Payment> balances, List<Member> members, List<Keys> keys) {
+    public record Part(List<Payment> balances, List<Member> members, List<Keys> keys, Books books) {
         /** The most balances in a part that has nothing else. */
         public static final int BALANCES_MAX = 1_500;
 
@@ -49,6 +51,21 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
                     "a part with too many entries");
         }
 
+        /** A part as version 2 of the rules has it. */
+        public Part(List<Payment> balances, List<Member> members, List<Keys> keys) {
+            this(balances, members, keys, Books.NONE);
+        }
+
+        /** A part that has only what version 3 adds. */
+        public Part(Books books) {
+            this(List.of(), List.of(), List.of(), books);
+        }
+
+        /** The present and the former members. */
+        public List<Member> named() {
+            return Stream.concat(members.stream(), books.removed().stream()).toList();
+        }
+
         /** The sum of the balances. */
         public Amount units() {
             return balances.stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
@@ -56,6 +73,40 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
 
         private Bytes leaf() {
             return Hash.sha256(InheritanceCodec.toSchema(this).toByteArray()).bytes();
+        }
+    }
+
+    /**
+     * What version 3 of the rules adds to a part.
+     *
+     * @param debts what each account owes
+     * @param removed former members
+     * @param requests those that can still be paid; their progress is among the entries
+     * @param entries of the state that stay as they are
+     */
+    public record Books(List<Payment> debts, List<Member> removed, List<Request> requests, List<Entry> entries) {
+        public static final Books NONE = new Books(List.of(), List.of(), List.of(), List.of());
+
+        /** The most requests in a part that has nothing else. Debts and entries have the limit of balances. */
+        public static final int REQUESTS_MAX = 64;
+
+        public Books {
+            debts = List.copyOf(debts);
+            removed = List.copyOf(removed);
+            requests = List.copyOf(requests);
+            entries = List.copyOf(entries);
+            Check.argument(
+                    Math.max(debts.size(), entries.size()) <= Part.BALANCES_MAX
+                            && removed.size() <= Part.MEMBERS_MAX
+                            && requests.size() <= REQUESTS_MAX,
+                    "a part with too many entries");
+        }
+    }
+
+    /** The nonce of an address without a key. */
+    public record Entry(Address address, long value) {
+        public Entry {
+            ExactNumber.require(value, "entry");
         }
     }
 

@@ -412,6 +412,13 @@ public final class LedgerReader {
             case INHERIT ->
                 InheritanceCodec.inherit(
                         in.getInherit(), payments(in.getInherit().getPart().getBalancesList(), in.getFee()));
+            case BOOKING ->
+                BooksCodec.booking(in.getBooking(), payments(in.getBooking().getPaymentsList(), in.getFee()));
+            case ASK -> BooksCodec.ask(in.getAsk());
+            case ANSWER -> BooksCodec.answer(in.getAnswer());
+            case COLLECT -> BooksCodec.collect(in.getCollect());
+            case CONFIGURE -> BooksCodec.configure(in.getConfigure());
+            case COSIGN -> BooksCodec.cosign(in.getCosign());
             case PAYLOAD_NOT_SET -> throw new MalformedException(Fault.OUT_OF_RANGE, "a transaction without payload");
         };
     }

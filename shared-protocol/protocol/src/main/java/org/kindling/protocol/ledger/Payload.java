@@ -2,8 +2,11 @@ package org.kindling.protocol.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.Credential;
@@ -21,7 +24,13 @@ public sealed interface Payload
                 Payload.GoOn,
                 Payload.Join,
                 Payload.ChangeMember,
-                PayloadV2 {
+                PayloadV2,
+                Payload.Booking,
+                Payload.Ask,
+                Payload.Answer,
+                Payload.Collect,
+                Payload.Configure,
+                Payload.Cosign {
     /**
      * Payments to one or more addresses; their sum is at most {@link Amount#MAX}.
      *
@@ -228,8 +237,295 @@ public sealed interface Payload
         }
     }
 
+    /**
+     * Payments with a kind and a category.
+     *
+     * @param corrects the transaction that this one pays back; the ledger does not look it up
+     * @param once an account can use each such mark only once, so that a list can be booked again without harm
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    record Booking(List<Payment> payments, Purpose purpose, Optional<Hash> corrects, Optional<Hash> once)
+            implements Payload {
+        private static final byte[] PAY_BACK = {(byte) 254};
+
+        public Booking {
+            payments = new Transfer(payments).payments();
+        }
+
+        /** One payment that can be repeated. */
+        public static Booking to(Address to, Amount amount, Purpose purpose) {
+            return new Booking(List.of(new Payment(to, amount)), purpose, Optional.empty(), Optional.empty());
+        }
+
+        /** Returns what a transaction has brought; the ledger accepts that once. */
+        public static Booking payingBack(Hash transaction, Movement mistake) {
+            return new Booking(
+                    List.of(new Payment(mistake.from(), mistake.amount())),
+                    new Purpose(
+                            Purpose.Kind.CORRECTION,
+                            mistake.purpose().category(),
+                            mistake.purpose().reference()),
+                    Optional.of(transaction),
+                    Optional.of(Hash.tagged(Domain.BOOKS, PAY_BACK, transaction.toArray())));
+        }
+
+        /** The same, but only once for this mark. */
+        public Booking onlyOnce(Hash mark) {
+            return new Booking(payments, purpose, corrects, Optional.of(mark));
+        }
+
+        @Override
+        public Amount units() {
+            return Transfer.sum(payments);
+        }
+
+        @Override
+        public Optional<Purpose> statedPurpose() {
+            return Optional.of(purpose);
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.booking(this);
+        }
+    }
+
+    /** Opens a {@link Request} to each payer; the sender is the payee. */
+    record Ask(List<Share> shares, Purpose purpose, Schedule schedule, long serial) implements Payload {
+        /** @param payer the first key of its account */
+        public record Share(PublicKey payer, Amount amount) {}
+
+        public Ask {
+            shares = List.copyOf(shares);
+            Check.argument(
+                    !shares.isEmpty() && shares.size() <= Transfer.PAYMENTS_MAX,
+                    "a request goes to 1 to %s payers, not %s",
+                    Transfer.PAYMENTS_MAX,
+                    shares.size());
+            Check.argument(
+                    shares.stream().map(Share::payer).distinct().count() == shares.size(), "a payer is named twice");
+            requests(shares, Address.of(shares.get(0).payer()), purpose, schedule, serial);
+        }
+
+        /**
+         * Divides a bill to the last unit; the first payers get one unit more than the others. A share of zero is left
+         * out, and so is that of the payee, which takes part if it is listed.
+         */
+        public static List<Share> split(Amount bill, List<PublicKey> among, Address payee) {
+            Check.argument(!among.isEmpty(), "a bill is split among at least one");
+            long each = bill.units() / among.size();
+            long rest = bill.units() % among.size();
+            return IntStream.range(0, among.size())
+                    .mapToObj(i -> new Share(among.get(i), Amount.of(each + (i < rest ? 1 : 0))))
+                    .filter(share -> !share.amount().isZero()
+                            && !Address.of(share.payer()).equals(payee))
+                    .toList();
+        }
+
+        /** The requests that it opens for this sender. */
+        public List<Request> requests(Address payee) {
+            return requests(shares, payee, purpose, schedule, serial);
+        }
+
+        private static List<Request> requests(
+                List<Share> shares, Address payee, Purpose purpose, Schedule schedule, long serial) {
+            return shares.stream()
+                    .map(share -> new Request(share.payer(), payee, share.amount(), purpose, schedule, serial))
+                    .toList();
+        }
+
+        @Override
+        public Amount units() {
+            return Amount.ZERO;
+        }
+
+        @Override
+        public Optional<Purpose> statedPurpose() {
+            return Optional.of(purpose);
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.ask(this);
+        }
+    }
+
+    /** What the payer or the payee does about a request. */
+    record Answer(Request request, Action action) implements Payload {
+        public enum Action {
+            /** The payer pays a single request, or consents to an order, which need not have been asked for. */
+            ACCEPT,
+            /** The payer refuses an open request. */
+            DECLINE,
+            /** The payee gives it up, with all arrears. */
+            WITHDRAW,
+            /** Either one ends an order; arrears stay due. */
+            STOP
+        }
+
+        /** Whether it pays a single request. */
+        public boolean pays() {
+            return action == Action.ACCEPT && !request.schedule().isRecurring();
+        }
+
+        @Override
+        public Amount units() {
+            return pays() ? request.amount() : Amount.ZERO;
+        }
+
+        @Override
+        public Optional<Purpose> statedPurpose() {
+            return Optional.of(request.purpose());
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.answer(this);
+        }
+    }
+
+    /**
+     * Moves the amounts of due periods from the payer of an order to its payee. {@link Request#collector} sends it.
+     *
+     * @param first how many periods were paid before
+     */
+    record Collect(Request order, int first, int periods) implements Payload {
+        public Collect {
+            Check.argument(
+                    first >= 0 && periods >= 1 && periods <= order.schedule().periods() - first,
+                    "the order has no %s periods after the first %s",
+                    periods,
+                    first);
+        }
+
+        public Amount amount() {
+            return order.times(periods);
+        }
+
+        @Override
+        public boolean isFree() {
+            return true;
+        }
+
+        @Override
+        public Amount units() {
+            return Amount.ZERO;
+        }
+
+        @Override
+        public Optional<Purpose> statedPurpose() {
+            return Optional.of(order.purpose());
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.collect(this);
+        }
+    }
+
+    /**
+     * One administrator's vote for a setting, or an arbiter's in a network without members. It takes effect once as
+     * many have voted for the same value as must approve a new validator.
+     *
+     * @param member the treasury, or the member whose limit it is
+     * @param value empty for the default
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    record Configure(Setting setting, Optional<PublicKey> member, OptionalLong value) implements Payload {
+        public Configure {
+            Check.argument(
+                    setting == Setting.TREASURY
+                            ? member.isPresent() && value.isPresent()
+                            : member.isEmpty() || setting == Setting.CREDIT_LIMIT,
+                    "only a limit and the treasury name a member");
+            value.ifPresent(given -> Check.argument(
+                    given >= setting.least() && given <= setting.most(),
+                    "%s is outside %s..%s",
+                    given,
+                    setting.least(),
+                    setting.most()));
+        }
+
+        /** A setting of the whole network. */
+        public static Configure of(Setting setting, long value) {
+            return new Configure(setting, Optional.empty(), OptionalLong.of(value));
+        }
+
+        /** @param account its first key */
+        public static Configure treasury(PublicKey account) {
+            return new Configure(Setting.TREASURY, Optional.of(account), OptionalLong.of(1));
+        }
+
+        @Override
+        public boolean isFree() {
+            return true;
+        }
+
+        @Override
+        public Amount units() {
+            return Amount.ZERO;
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.configure(this);
+        }
+    }
+
+    /**
+     * The sender's key acts as one of several signers of a member's account, so that any number of payments can wait
+     * for signatures in the ledger. Its {@link Answer.Action#ACCEPT} is a vote, also for a single payment that nobody has
+     * asked for; with enough votes the request is agreed, and a {@link Collect} pays it. One signer is enough to ask, to
+     * decline, to stop, and to withdraw what is still open.
+     *
+     * @param account its first key
+     * @param act an {@link Ask} or an {@link Answer}
+     */
+    record Cosign(PublicKey account, Payload act) implements Payload {
+        public Cosign {
+            Check.argument(
+                    act.getClass() == Ask.class || act instanceof Answer, "a signer acts alone only on requests");
+        }
+
+        /** Empty if it asks. */
+        public Optional<Answer> answer() {
+            return act instanceof Answer answer ? Optional.of(answer) : Optional.empty();
+        }
+
+        public List<Request> requests() {
+            return answer().map(answer -> List.of(answer.request()))
+                    .orElseGet(() -> ((Ask) act).requests(Address.of(account)));
+        }
+
+        /** It counts against the quota all the same. */
+        @Override
+        public boolean isFree() {
+            return true;
+        }
+
+        @Override
+        public Amount units() {
+            return Amount.ZERO;
+        }
+
+        @Override
+        public Optional<Purpose> statedPurpose() {
+            return act.statedPurpose();
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.cosign(this);
+        }
+    }
+
     /** The units that leave the sender's account, without the fee. */
     Amount units();
+
+    /** The purpose of a booking, or of the requests that this is about. */
+    default Optional<Purpose> statedPurpose() {
+        return Optional.empty();
+    }
 
     /**
      * Whether no fee is needed. Rationale: a new member has no units, and only administrators can permit these
@@ -293,6 +589,30 @@ public sealed interface Payload
 
         default R inherit(PayloadV2.Inherit payload) {
             return ofVersion2(payload);
+        }
+
+        default R booking(Booking payload) {
+            return inscription(PayloadWriter.asInscription(payload));
+        }
+
+        default R ask(Ask payload) {
+            return inscription(PayloadWriter.asInscription(payload));
+        }
+
+        default R answer(Answer payload) {
+            return inscription(PayloadWriter.asInscription(payload));
+        }
+
+        default R collect(Collect payload) {
+            return inscription(PayloadWriter.asInscription(payload));
+        }
+
+        default R configure(Configure payload) {
+            return inscription(PayloadWriter.asInscription(payload));
+        }
+
+        default R cosign(Cosign payload) {
+            return inscription(PayloadWriter.asInscription(payload));
         }
 
         /**

@@ -110,6 +110,36 @@ record PayloadWriter(TransactionBodyMessage.Builder out) implements Payload.Case
                         .toList()));
     }
 
+    @Override
+    public TransactionBodyMessage.Builder booking(Payload.Booking payload) {
+        return out.setBooking(BooksCodec.toSchema(payload));
+    }
+
+    @Override
+    public TransactionBodyMessage.Builder ask(Payload.Ask payload) {
+        return out.setAsk(BooksCodec.toSchema(payload));
+    }
+
+    @Override
+    public TransactionBodyMessage.Builder answer(Payload.Answer payload) {
+        return out.setAnswer(BooksCodec.toSchema(payload));
+    }
+
+    @Override
+    public TransactionBodyMessage.Builder collect(Payload.Collect payload) {
+        return out.setCollect(BooksCodec.toSchema(payload));
+    }
+
+    @Override
+    public TransactionBodyMessage.Builder configure(Payload.Configure payload) {
+        return out.setConfigure(BooksCodec.toSchema(payload));
+    }
+
+    @Override
+    public TransactionBodyMessage.Builder cosign(Payload.Cosign payload) {
+        return out.setCosign(BooksCodec.toSchema(payload));
+    }
+
     private static StakeMessage.Builder stake(PublicKey validator, Amount amount) {
         return StakeMessage.newBuilder().setValidator(schema(validator.bytes())).setAmount(amount.units());
     }

@@ -34,14 +34,18 @@ public record PaymentReference(Hash payment, String text) {
 
     static void requireText(String text) {
         int characters = text.codePointCount(0, text.length());
-        Check.argument(!text.isBlank() && !text.matches("[\\p{Cf} ]+"), "a reference without text");
         Check.argument(
                 characters <= CHARACTERS_MAX,
                 "a reference has at most %s characters, not %s",
                 CHARACTERS_MAX,
                 characters);
+        requireLine(text, "reference");
+    }
+
+    static void requireLine(String text, String what) {
+        Check.argument(!text.isBlank() && !text.matches("[\\p{Cf} ]+"), "a %s without text", what);
         Check.argument(
-                Printable.isLine(text), "a reference has no line breaks, control characters or invisible characters");
+                Printable.isLine(text), "a %s has no line breaks, control characters or invisible characters", what);
     }
 
     /** The payload that stores this reference in the ledger. */
@@ -61,7 +65,12 @@ public record PaymentReference(Hash payment, String text) {
     public static Optional<String> within(Transaction transaction) {
         return transaction.body().payload() instanceof Payload.Transfer transfer
                 ? transfer.reference()
-                : Optional.empty();
+                : transaction
+                        .body()
+                        .payload()
+                        .statedPurpose()
+                        .map(Purpose::reference)
+                        .filter(text -> !text.isEmpty());
     }
 
     private static Optional<PaymentReference> in(Bytes content) {

@@ -47,7 +47,13 @@ public sealed interface RoleDecision {
                     READY,
                     RENEW_SECRET,
                     RENAME,
-                    INHERIT -> Optional.empty();
+                    INHERIT,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> Optional.empty();
         };
     }
 

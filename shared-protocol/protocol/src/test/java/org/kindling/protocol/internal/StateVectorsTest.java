@@ -101,6 +101,7 @@ final class StateVectorsTest {
             case NETWORK_WORDS -> Stream.of(kind.at(0), kind.at(1));
             case KEY -> Stream.of(kind.at(KEY));
             case ACCOUNT -> Stream.of(kind.at(ACCOUNT, 0), kind.at(ACCOUNT, 1));
+            case MARK -> Stream.of(kind.at(ACCOUNT, Hash.ZERO));
             case BOND ->
                 Stream.of(kind.at(
                         kind == EntryKind.GUILT ? Bytes.EMPTY : ACCOUNT.bytes(),

@@ -16,6 +16,7 @@ import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.CertificateCodec;
@@ -24,9 +25,11 @@ import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.ProofOfWork;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSamples;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.SecondRulesSamples;
+import org.kindling.protocol.ledger.ThirdRulesSamples;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TwoVotes;
 import org.kindling.protocol.membership.KeysCodec;
@@ -53,7 +56,29 @@ final class SampleValues {
     }
 
     static List<EncodedValue> ledger() {
-        return Stream.concat(firstRules().stream(), secondRules().stream()).toList();
+        return Stream.of(firstRules(), secondRules(), thirdRules())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<EncodedValue> thirdRules() {
+        List<EncodedValue> values = new ArrayList<>();
+        ThirdRulesSamples.payloads().forEach((name, one) -> values.add(transaction("transaction-" + name, name, one)));
+        values.add(
+                transaction("inherited-books", "a part of a fork under version 3", ThirdRulesSamples.inheritedBooks()));
+        Request order = ThirdRulesSamples.ORDER;
+        values.add(new EncodedValue(
+                        "request",
+                        "ledger.proto PaymentRequestMessage: monthly dues of key 2 from 2027-01-31 on, at UTC+1",
+                        order.encoded(),
+                        bytes -> Request.decode(bytes).encoded())
+                .with("id", order.id().hex())
+                .with(
+                        "entry",
+                        EntryKind.REQUEST.at(order.from(), order.id()).bytes().hex())
+                .with("collector", order.collector().publicKey().hex())
+                .with("second-period", Long.toString(order.schedule().beginMillis(1))));
+        return values;
     }
 
     private static List<EncodedValue> secondRules() {

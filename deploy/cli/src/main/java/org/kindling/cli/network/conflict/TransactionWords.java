@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.kindling.cli.support.Count;
 import org.kindling.peer.core.chain.state.GivenNames;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
@@ -15,6 +16,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberName;
 
@@ -145,5 +147,44 @@ final class TransactionWords implements PayloadCases<String> {
     @Override
     public String inherit(PayloadV2.Inherit payload) {
         return "brings an inheritance of " + amount(payload.units());
+    }
+
+    @Override
+    public String booking(Payload.Booking payload) {
+        return payload.payments().stream().map(this::payment).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public String ask(Payload.Ask payload) {
+        return payload.shares().stream()
+                .map(share -> label(share.payer()) + " for " + amount(share.amount()))
+                .collect(Collectors.joining(", ", "asks ", ""));
+    }
+
+    @Override
+    public String answer(Payload.Answer payload) {
+        return Slug.of(payload.action()) + "s " + request(payload.request());
+    }
+
+    @Override
+    public String collect(Payload.Collect payload) {
+        return "collects " + Count.of(payload.periods(), "period") + " of " + request(payload.order());
+    }
+
+    private String request(Request request) {
+        return (request.schedule().isRecurring() ? "the order of " : "the request for ") + amount(request.amount())
+                + " from " + label(request.payer()) + " to " + label(request.payee());
+    }
+
+    @Override
+    public String configure(Payload.Configure payload) {
+        return "votes on the setting " + Slug.of(payload.setting())
+                + payload.member().map(key -> " for " + label(key)).orElse("");
+    }
+
+    @Override
+    public String cosign(Payload.Cosign payload) {
+        return "as a signer of " + label(payload.account()) + " "
+                + payload.act().fold(this);
     }
 }

@@ -124,7 +124,13 @@ public final class SignatureRequest {
                             READY,
                             RENEW_SECRET,
                             RENAME,
-                            INHERIT -> List.of("does     " + payload);
+                            INHERIT,
+                            BOOKING,
+                            ASK,
+                            ANSWER,
+                            COLLECT,
+                            CONFIGURE,
+                            COSIGN -> List.of("does     " + payload);
                 });
         return lines;
     }

@@ -8,11 +8,12 @@ import java.util.Optional;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.GivenNames;
+import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
-import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -110,7 +111,7 @@ public final class ConflictSide {
         Map<Paid, Integer> paidThere = new LinkedHashMap<>();
         other.transactions.forEach((id, transaction) -> {
             if (!transactions.containsKey(id)) {
-                Payloads.payments(transaction)
+                payments(transaction)
                         .forEach(payment -> paidThere.merge(new Paid(transaction.sender(), payment), 1, Integer::sum));
             }
         });
@@ -122,10 +123,10 @@ public final class ConflictSide {
             }
             Fate alone = other.isVoid(transaction) ? Fate.VOID : Fate.OPEN;
             Fate repeated = alone == Fate.VOID ? Fate.REPEATED : Fate.DUPLICATE;
-            if (Payloads.payments(transaction).isEmpty()) {
+            if (payments(transaction).isEmpty()) {
                 missing.add(new Entry(transaction, Optional.empty(), block, alone));
             }
-            for (Payment payment : Payloads.payments(transaction)) {
+            for (Payment payment : payments(transaction)) {
                 boolean isRepeated = paidThere.merge(new Paid(transaction.sender(), payment), -1, Integer::sum) >= 0;
                 missing.add(new Entry(transaction, Optional.of(payment), block, isRepeated ? repeated : alone));
             }
@@ -142,6 +143,11 @@ public final class ConflictSide {
                 .filter(entry -> entry.payment().isEmpty() || entry.fate() != Fate.OPEN)
                 .forEach(entry -> open.remove(entry.transaction().id()));
         return List.copyOf(open.values());
+    }
+
+    /** Claims are left out: each side collects its orders by itself. */
+    private static List<Payment> payments(Transaction transaction) {
+        return PayloadKind.of(transaction) == PayloadKind.INHERIT ? List.of() : PayloadRules.paymentsOf(transaction);
     }
 
     private boolean isVoid(Transaction transaction) {

@@ -20,7 +20,7 @@ import org.kindling.protocol.membership.MembershipRules;
  * @param block the block of the old network whose state it takes
  * @param timeMillis when it begins, Unix time
  * @param rules those that are active after that block
- * @param parts members, keys and balances; at least one
+ * @param parts members, keys, balances and books; at least one
  * @param leftBehind the keys that each loss concerns; no list is empty
  * @param unfinal number of transactions in later blocks
  * @param unexplained number of entries of the state that belong to no known key; 0 unless {@link ForkState} has a gap
@@ -41,10 +41,6 @@ public record Fork(
         ADMIN_ROLE,
         /** It becomes an ordinary member. */
         VALIDATOR_ROLE,
-        /** It stays no member, but an invitation can admit it again. */
-        REMOVAL,
-        /** A removed key that signs for the account of a member reads a private fork, where it is merely unknown. */
-        REMOVAL_OF_SIGNER,
         /** Its account keeps the present signers. */
         KEY_RECOVERY,
         /** The units return to its balance. */

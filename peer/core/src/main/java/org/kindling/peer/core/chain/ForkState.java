@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.payload.StakingRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
@@ -45,6 +46,7 @@ public final class ForkState {
     private final NetworkSpec spec;
     private final StateReplay replay;
     private final GivenNames names = new GivenNames();
+    private final ForkBooks books = new ForkBooks();
     private final Set<Address> senders = new TreeSet<>();
 
     /** Keys about which the state may have entries, besides those with a name. */
@@ -94,6 +96,7 @@ public final class ForkState {
     private void note(Transaction transaction, Height height) {
         senders.add(transaction.sender());
         names.add(transaction);
+        books.note(transaction);
         subjects.addAll(trace(transaction, height));
     }
 
@@ -102,7 +105,16 @@ public final class ForkState {
         Payload payload = transaction.body().payload();
         PublicKey key = transaction.body().sender();
         return switch (PayloadKind.of(payload)) {
-            case TRANSFER -> List.of();
+            // Only a member has a quota of its own, or credit.
+            case TRANSFER, BOOKING, ASK, ANSWER, COLLECT -> List.of();
+            case COSIGN -> {
+                books.note((Payload.Cosign) payload, key);
+                yield List.of();
+            }
+            case CONFIGURE -> {
+                books.note((Payload.Configure) payload);
+                yield List.of();
+            }
             case INSCRIPTION,
                     NOTARISATION,
                     WITHDRAWAL,
@@ -130,12 +142,12 @@ public final class ForkState {
                         new Stake(EntryKind.LEAVING, key, validator));
                 yield List.of(key);
             }
-            case INHERIT ->
-                Stream.concat(
-                                Stream.of(key),
-                                ((PayloadV2.Inherit) payload)
-                                        .part().keys().stream().map(Inheritance.Keys::account))
+            case INHERIT -> {
+                Inheritance.Part part = ((PayloadV2.Inherit) payload).part();
+                books.note(part.books());
+                yield Stream.concat(Stream.of(key), part.keys().stream().map(Inheritance.Keys::account))
                         .toList();
+            }
         };
     }
 
@@ -171,6 +183,9 @@ public final class ForkState {
         private final Set<Address> unexplained = new TreeSet<>();
         private final Map<Address, Amount> balances = new TreeMap<>();
         private final List<Inheritance.Member> members = new ArrayList<>();
+        private final List<Inheritance.Member> removed = new ArrayList<>();
+        private final List<Payment> debts = new ArrayList<>();
+        private final List<Inheritance.Entry> entries = books.entries(state);
         private final List<Inheritance.Keys> keys = new ArrayList<>();
         private final Map<Fork.Loss, Set<PublicKey>> losses = new EnumMap<>(Fork.Loss.class);
 
@@ -227,6 +242,30 @@ public final class ForkState {
                     known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
                     yield known.stream().map(Bond::guilt);
                 }
+                case DEBT -> {
+                    accounts()
+                            .filter(account -> state.debt(account) > 0)
+                            .forEach(account -> debts.add(new Payment(account, Amount.of(state.debt(account)))));
+                    yield accounts().map(account -> kind.at(account, 0));
+                }
+                case TREASURY,
+                        LIMIT,
+                        DEFAULT_LIMIT,
+                        ANY_LIMIT,
+                        PRIVATE_DEBTS,
+                        STALL,
+                        BLOCK_SIZE,
+                        REQUEST,
+                        REQUESTS,
+                        BOOKED,
+                        COSIGNED -> entries.stream().map(Inheritance.Entry::address);
+                // Taken with the requests.
+                case REMOVALS ->
+                    known.stream()
+                            .flatMap(key -> IntStream.rangeClosed(0, state.removals(key) + 1)
+                                    .mapToObj(word -> kind.at(Address.of(key), word)));
+                // These follow from the others.
+                case DEBTS, SUPPLY, STALL_CHANGED, STALL_IN_FORCE -> Stream.of(kind.at());
                 // Taken with the member.
                 case RENAMED -> known.stream().map(kind::at);
                 // Taken with the keys.
@@ -239,7 +278,17 @@ public final class ForkState {
                 // These end with the roles.
                 case ALSO_VALIDATOR, AWAITED, ADMIN_SINCE, NOTICE, INVITATION ->
                     known.stream().map(kind::at);
+                case PROPOSAL -> books.proposals(state);
                 // These begin anew.
+                case PAUSED, PAUSE_BEGIN -> Stream.of(kind.at());
+                case DEADLINES -> Pauses.deadlineEntries().stream();
+                case PAUSED_BEFORE ->
+                    known.stream()
+                            .flatMap(key -> Stream.of(
+                                    EntryKind.ADMIN_SINCE.at(key),
+                                    EntryKind.NOTICE.at(key),
+                                    EntryKind.RECOVERY_DUE.at(Address.of(key), 0)))
+                            .map(entry -> kind.at(entry, 0));
                 case VERSION, RULE_CHANGES, BUSY, WOKEN, LOCKED, CLOCK, REGISTRY, ADMINS, RENEWALS, SHARED_USAGE ->
                     Stream.of(kind.at());
                 case USAGE -> known.stream().map(kind::at);
@@ -253,13 +302,15 @@ public final class ForkState {
 
         private void takeMember(PublicKey key) {
             MemberEntry status = state.member(key);
+            Inheritance.Member named = new Inheritance.Member(
+                    key, names.of(key).map(GivenNames.Name::stored).orElse(""));
             if (status.role().isPresent()) {
-                members.add(new Inheritance.Member(
-                        key, names.of(key).map(GivenNames.Name::stored).orElse("")));
+                members.add(named);
+            } else if (status.isRemoved() && !state.isWithdrawn(key)) {
+                removed.add(named);
             }
             loseIf(status.is(MemberRole.ADMIN), Fork.Loss.ADMIN_ROLE, key);
             loseIf(status.is(MemberRole.VALIDATOR), Fork.Loss.VALIDATOR_ROLE, key);
-            loseIf(status.isRemoved() && !state.isWithdrawn(key), Fork.Loss.REMOVAL, key);
         }
 
         private void takeKeys(PublicKey key) {
@@ -268,11 +319,6 @@ public final class ForkState {
             then.keys(Address.of(key)).ifPresent(status -> {
                 keys.add(new Inheritance.Keys(key, status.keys()));
                 loseIf(status.recovery().isPresent(), Fork.Loss.KEY_RECOVERY, key);
-                if (state.member(key).role().isPresent()) {
-                    for (PublicKey signer : status.keys().signers().keys()) {
-                        loseIf(state.member(signer).isRemoved(), Fork.Loss.REMOVAL_OF_SIGNER, signer);
-                    }
-                }
             });
         }
 
@@ -298,12 +344,25 @@ public final class ForkState {
                     .map(balance -> new Payment(balance.getKey(), balance.getValue()))
                     .toList();
             List<Inheritance.Part> parts = new ArrayList<>();
+            // First, so that a removed member cannot use an invitation while the other parts are on their way.
+            inPieces(removed, Inheritance.Part.MEMBERS_MAX)
+                    .forEach(some -> parts.add(
+                            new Inheritance.Part(new Inheritance.Books(List.of(), some, List.of(), List.of()))));
             inPieces(members, Inheritance.Part.MEMBERS_MAX)
                     .forEach(some -> parts.add(new Inheritance.Part(List.of(), some, List.of())));
             inPieces(keys, Inheritance.Part.KEYS_MAX)
                     .forEach(some -> parts.add(new Inheritance.Part(List.of(), List.of(), some)));
             inPieces(payments, Inheritance.Part.BALANCES_MAX)
                     .forEach(some -> parts.add(new Inheritance.Part(some, List.of(), List.of())));
+            inPieces(debts, Inheritance.Part.BALANCES_MAX)
+                    .forEach(some -> parts.add(
+                            new Inheritance.Part(new Inheritance.Books(some, List.of(), List.of(), List.of()))));
+            inPieces(books.alive(state), Inheritance.Books.REQUESTS_MAX)
+                    .forEach(some -> parts.add(
+                            new Inheritance.Part(new Inheritance.Books(List.of(), List.of(), some, List.of()))));
+            inPieces(entries, Inheritance.Part.BALANCES_MAX)
+                    .forEach(some -> parts.add(
+                            new Inheritance.Part(new Inheritance.Books(List.of(), List.of(), List.of(), some))));
             return parts.isEmpty() ? List.of(new Inheritance.Part(List.of(), List.of(), List.of())) : parts;
         }
     }

@@ -29,7 +29,7 @@ record SnapshotStates(NetworkSpec spec) {
         }
         StateTrie accounts = StateTrie.of(snapshot.state());
         return accounts.root().equals(header.stateRoot())
-                ? Optional.of(new LedgerState(accounts, accounts.sum(), votes.get()))
+                ? Optional.of(LedgerState.of(accounts, votes.get()))
                 : Optional.empty();
     }
 

@@ -96,7 +96,13 @@ public final class MemberHandler {
                     READY,
                     RENEW_SECRET,
                     RENAME,
-                    INHERIT -> Optional.empty();
+                    INHERIT,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> Optional.empty();
         };
     }
 

@@ -41,7 +41,8 @@ public final class ReadAccess {
 
     /** The keys of a pending recovery count, because the administrators have named them. */
     private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {
-        return StateView.of(view::account).member(account).role().isPresent()
+        StateView state = view::account;
+        return (state.member(account).role().isPresent() || state.isTreasury(account))
                 && view.keys(Address.of(account))
                         .map(status -> Stream.concat(
                                         Stream.of(status.keys().signers()),

@@ -45,7 +45,7 @@ import org.kindling.protocol.membership.MembershipRules;
  * Decisions of administrators that can take effect go before all others. When a sender has too many, the one with the
  * last nonce is evicted. Rationale: what cannot be included next must not displace what can.
  *
- * <p>All waiting transactions of one sender together must be covered by its balance. Rationale: the same units must not
+ * <p>All waiting transactions of one sender together must be covered by its balance and credit. Rationale: the same units must not
  * fill the pool repeatedly.
  */
 public final class Mempool {
@@ -94,7 +94,7 @@ public final class Mempool {
             return Verdict.ALREADY_KNOWN;
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, origin);
-        return verdict(fault(entry, state.account(entry.sender()), state, next)
+        return verdict(fault(entry, state.funds(transaction), state, next)
                 .or(() -> roomFor(entry, state, next).suffices() ? Optional.empty() : Optional.of(Fault.MEMPOOL_FULL)));
     }
 
@@ -124,7 +124,8 @@ public final class Mempool {
 
     private Optional<Fault> clientFault(WaitingTransaction entry, Account account, StateTrie state, Height next) {
         Optional<Fault> fault = entry.decision()
-                .flatMap(any -> outlookBefore(entry, state, next).fault(entry));
+                .flatMap(any -> outlookBefore(entry, state, next).fault(entry))
+                .or(() -> repetitionFault(entry, state, next));
         if (fault.isPresent()) {
             return fault;
         }
@@ -137,6 +138,16 @@ public final class Mempool {
                         || index.gapped().bytesOf(Origin.LOCAL) + entry.sizeBytes()
                                 > Room.GAPPED_BYTES_MAX / SUBMITTED_SHARE);
         return isCrowded ? Optional.of(Fault.NONCE_GAP) : Optional.empty();
+    }
+
+    /** Whether a waiting transaction of the sender books or answers the same; this one would only leave a gap. */
+    private Optional<Fault> repetitionFault(WaitingTransaction entry, StateTrie state, Height next) {
+        if (entry.transaction().body().payload().statedPurpose().isEmpty()) {
+            return Optional.empty();
+        }
+        StakesInBlock after = new StakesInBlock(payloads, state, next, Integer.MAX_VALUE);
+        index.queue(entry).between(-1, entry.nonce()).forEach(earlier -> after.take(earlier.transaction()));
+        return after.fault(entry.transaction());
     }
 
     /** Adds a transaction and evicts others if needed, or returns the reason of the refusal. */
@@ -154,7 +165,7 @@ public final class Mempool {
             return Verdict.ALREADY_KNOWN;
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, ++arrivals, origin);
-        Account account = state.account(entry.sender());
+        Account account = state.funds(transaction);
         Optional<Fault> fault = fault(entry, account, state, next)
                 .or(() -> isNew ? clientFault(entry, account, state, next) : Optional.empty());
         if (fault.isPresent()) {
@@ -375,6 +386,7 @@ public final class Mempool {
         }
         abandoned.forEach(block -> collectAccounts(block, accounts));
         included.forEach(id -> Optional.ofNullable(index.byId().get(id)).ifPresent(index::remove));
+        accounts.addAll(state.has(Feature.BOOKS) ? index.bySender().keySet() : Set.of());
         accounts.forEach(sender -> index.follow(sender, state.account(sender)));
         int restored = 0;
         for (Block block : abandoned) {
@@ -384,7 +396,7 @@ public final class Mempool {
                 restored += isRestored ? 1 : 0;
             }
         }
-        accounts.forEach(sender -> index.removeInvalid(sender, state.account(sender)));
+        accounts.forEach(sender -> index.removeInvalid(sender, state));
         dropVoid(/* isAnyVoid= */ true, state, next);
         return restored;
     }
@@ -402,7 +414,44 @@ public final class Mempool {
     private static boolean mayEndRightToWrite(Transaction transaction) {
         return switch (PayloadKind.of(transaction)) {
             case CHANGE_MEMBER, SET_KEYS, RECOVER_KEYS, READY, RENEW_SECRET, RENAME, INHERIT -> true;
-            case TRANSFER, INSCRIPTION, NOTARISATION, STAKE, UNSTAKE, WITHDRAWAL, EXCLUSION, JOIN -> false;
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    JOIN,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> false;
+        };
+    }
+
+    private static boolean mayLowerFundsOfOthers(Transaction transaction) {
+        return switch (PayloadKind.of(transaction)) {
+            case COLLECT, CONFIGURE, CHANGE_MEMBER -> true;
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    JOIN,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME,
+                    INHERIT,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COSIGN -> false;
         };
     }
 
@@ -435,14 +484,19 @@ public final class Mempool {
 
     /**
      * Removes included transactions, whose nonces are used now. Without abandoned blocks only senders can have invalid
-     * transactions: all others have gained at most. No blocks at all mean a jump to a snapshot.
+     * transactions, unless dues were collected or credit has ended. No blocks at all mean a jump to a snapshot.
      */
     private void included(List<Block> adopted, StateTrie state) {
         long count = 0;
         for (Block block : adopted) {
             count += block.transactions().size();
         }
-        if (adopted.isEmpty() || 2 * count > index.byId().size()) {
+        if (adopted.isEmpty()
+                || 2 * count > index.byId().size()
+                || state.has(Feature.BOOKS)
+                        && adopted.stream()
+                                .flatMap(block -> block.transactions().stream())
+                                .anyMatch(Mempool::mayLowerFundsOfOthers)) {
             index.keepValid(state);
             return;
         }
@@ -450,7 +504,7 @@ public final class Mempool {
         for (Block block : adopted) {
             block.transactions().forEach(transaction -> senders.add(transaction.sender()));
         }
-        senders.forEach(sender -> index.removeInvalid(sender, state.account(sender)));
+        senders.forEach(sender -> index.removeInvalid(sender, state));
     }
 
     /**
@@ -470,7 +524,7 @@ public final class Mempool {
         long costOfEarlier = queue.costBesides(transaction.body().nonce())
                 - dependants.stream().mapToLong(later -> later.cost().units()).sum();
         if (costOfEarlier + transaction.cost().units()
-                > state.account(transaction.sender()).balance().units()) {
+                > state.funds(transaction).balance().units()) {
             return verdict;
         }
         dependants.forEach(index::evict);
@@ -572,12 +626,12 @@ public final class Mempool {
      * fee in equal shares; for each sender in order of nonce without a gap.
      *
      * @param height of the block
-     * @param bytesMax upper bound for the sum of encoded sizes, in addition to {@link Block#BYTES_MAX}
+     * @param bytesMax upper bound for the sum of encoded sizes, in addition to that of the network
      * @param stakesMax number of validators whose stake the block may change
      */
     public List<Transaction> select(StateTrie state, Height height, int bytesMax, int stakesMax) {
         StakesInBlock stakes = new StakesInBlock(payloads, state, height, stakesMax);
-        int room = Math.min(bytesMax, Block.BYTES_MAX);
+        int room = Math.min(bytesMax, state.blockBytesMax());
         Selection selection = new Selection(state, height, stakes, room);
         selection.prefer(urgent(state, height), Transaction.BYTES_MAX);
         if (index.free().size() == 0 || readyBytes() <= room && index.byId().size() <= Block.TRANSACTIONS_MAX) {

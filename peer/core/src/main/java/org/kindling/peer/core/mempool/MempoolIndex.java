@@ -164,7 +164,6 @@ final class MempoolIndex {
     /** Fills the pool anew. Rationale: a block usually includes most of what waits, and none of that is read here. */
     void keepValid(StateTrie state) {
         List<SenderQueue> queues = List.copyOf(bySender.values());
-        List<Address> senders = List.copyOf(bySender.keySet());
         byId.clear();
         byShortId.clear();
         bySender.clear();
@@ -177,11 +176,11 @@ final class MempoolIndex {
         earliestHeight = Long.MAX_VALUE;
         earliestMillis = Long.MAX_VALUE;
         changes++;
-        for (int i = 0; i < queues.size(); i++) {
-            Account account = state.account(senders.get(i));
-            List<WaitingTransaction> valid = queues.get(i).validFor(account);
+        for (SenderQueue queue : queues) {
+            Account account = state.funds(queue.last().transaction());
+            List<WaitingTransaction> valid = queue.validFor(account);
             valid.forEach(waiting -> insert(waiting, account));
-            queues.get(i).uncovered(account, valid).forEach(waiting -> removed.add(waiting.transaction()));
+            queue.uncovered(account, valid).forEach(waiting -> removed.add(waiting.transaction()));
         }
     }
 
@@ -211,9 +210,14 @@ final class MempoolIndex {
         changes++;
     }
 
-    void removeInvalid(Address sender, Account account) {
+    void removeInvalid(Address sender, StateTrie state) {
+        SenderQueue queue = bySender.get(sender);
+        if (queue == null) {
+            return;
+        }
+        Account account = state.funds(queue.last().transaction());
         follow(sender, account);
-        for (WaitingTransaction invalid : queue(sender).invalidFor(account)) {
+        for (WaitingTransaction invalid : queue.invalidFor(account)) {
             if (invalid.nonce() < account.nonce()) {
                 remove(invalid);
             } else {

@@ -10,7 +10,6 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.core.chain.state.StakesInBlock;
 import org.kindling.peer.core.chain.trie.StateTrie;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
@@ -31,15 +30,13 @@ final class Selection {
     private final PriorityQueue<WaitingTransaction> unblocked = new PriorityQueue<>(WaitingTransaction.BEST_FIRST);
     private int bytesLeft;
 
-    /** State of one sender: its next nonce, its remaining balance, and transactions encountered before their turn. */
+    /** State of one sender: its next nonce, and transactions encountered before their turn. */
     private static final class Cursor {
         private final Map<Long, WaitingTransaction> early = new LinkedHashMap<>();
         private long nonce;
-        private long unitsLeft;
 
-        Cursor(Account account) {
-            nonce = account.nonce();
-            unitsLeft = account.balance().units();
+        Cursor(long nonce) {
+            this.nonce = nonce;
         }
     }
 
@@ -84,21 +81,19 @@ final class Selection {
     }
 
     private void offer(WaitingTransaction waiting) {
-        Cursor cursor = cursors.computeIfAbsent(waiting.sender(), sender -> new Cursor(state.account(sender)));
+        Cursor cursor = cursors.computeIfAbsent(waiting.sender(), sender -> new Cursor(stakes.firstNonce(sender)));
         if (waiting.nonce() != cursor.nonce) {
             cursor.early.put(waiting.nonce(), waiting);
             return;
         }
         boolean fits = chosen.size() < Block.TRANSACTIONS_MAX
                 && waiting.sizeBytes() <= bytesLeft
-                && waiting.cost().units() <= cursor.unitsLeft
                 && !waiting.isExpired(height, state);
-        if (!fits || !stakes.take(waiting.transaction())) {
+        if (!fits || !stakes.takePaid(waiting.transaction())) {
             return;
         }
         chosen.add(waiting.transaction());
         bytesLeft -= waiting.sizeBytes();
-        cursor.unitsLeft -= waiting.cost().units();
         cursor.nonce++;
         WaitingTransaction follower = cursor.early.remove(cursor.nonce);
         if (follower != null) {

@@ -50,7 +50,7 @@ record WaitingTransaction(
         return Payloads.decision(transaction).map(MemberChange::content);
     }
 
-    /** Whether it concerns stakes or members, so that transactions of others can make it void. */
+    /** Whether it concerns stakes, members or the books, so that transactions of others can make it void. */
     boolean isConditional() {
         return switch (PayloadKind.of(transaction)) {
             case TRANSFER, INSCRIPTION, NOTARISATION -> false;
@@ -65,7 +65,13 @@ record WaitingTransaction(
                     READY,
                     RENEW_SECRET,
                     RENAME,
-                    INHERIT -> true;
+                    INHERIT,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> true;
         };
     }
 

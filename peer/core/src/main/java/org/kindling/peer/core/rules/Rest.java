@@ -3,6 +3,7 @@ package org.kindling.peer.core.rules;
 import java.util.function.BooleanSupplier;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.state.ActiveRules;
+import org.kindling.peer.core.chain.state.BlockEnd;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.protocol.crypto.Hash;
@@ -11,8 +12,7 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * Whether the network rests: everything at the head is final, no block could include anything, and the longest rest is
- * not over. Then no block or vote is made or expected.
+ * Whether the network rests: everything at the head is final, no block could include anything, the longest rest is not over, and no period for an objection is about to end. Then no block or vote is made or expected.
  *
  * <p>Only a block ends a rest. Rationale: validators then agree on it without a further message, and for finality a
  * rest is the same as an outage of all validators, from which it always recovers.
@@ -29,6 +29,7 @@ public final class Rest {
     private Hash head = Hash.ZERO;
     private Hash interrupted = Hash.ZERO;
     private ActiveRules active;
+    private long wakeMillis = Long.MAX_VALUE;
     private long mempoolChanges = -1;
     private boolean hasTransactions;
 
@@ -69,6 +70,7 @@ public final class Rest {
         if (!head.equals(chain.headHeader().id())) {
             head = chain.headHeader().id();
             active = ActiveRules.of(chain.state());
+            wakeMillis = BlockEnd.wakeMillis(spec, chain.state());
             mempoolChanges = -1;
         }
         return active;
@@ -118,8 +120,11 @@ public final class Rest {
                 .slot()
                 .plus(FINAL_AGE_CHECKPOINTS * spec.voting().checkpointSlots());
         Slot start = votes.slot().isAfter(latestStart) ? latestStart : votes.slot();
-        return start.plus(
+        Slot end = start.plus(
                 Math.max(1, active().rules().idleMillis() / spec.voting().slotMillis()));
+        return wakeMillis < spec.beginOf(end)
+                ? spec.slotAt(wakeMillis).orLater(votes.slot().plus(1))
+                : end;
     }
 
     /** Ends the rest on this head, because a validator waits for new votes. */

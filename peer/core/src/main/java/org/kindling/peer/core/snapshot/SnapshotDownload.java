@@ -166,10 +166,7 @@ final class SnapshotDownload {
         BlockHeader header = offer.base();
         return assembly.trie()
                 .map(accounts -> new VerifiedSnapshot(
-                        header,
-                        offer.work(),
-                        below(offer).append(header.id()),
-                        new LedgerState(accounts, accounts.sum(), votes)));
+                        header, offer.work(), below(offer).append(header.id()), LedgerState.of(accounts, votes)));
     }
 
     long nextDeadlineMillis(long nowMillis) {

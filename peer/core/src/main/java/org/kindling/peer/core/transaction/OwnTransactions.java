@@ -78,7 +78,10 @@ public final class OwnTransactions {
             Fault.ALREADY_A_MEMBER,
             Fault.INVITATION_USED_UP,
             Fault.INVITATION_EXPIRED,
-            Fault.INVITATION_WITHDRAWN);
+            Fault.INVITATION_WITHDRAWN,
+            Fault.ALREADY_BOOKED,
+            Fault.REQUEST_CLOSED,
+            Fault.TREASURY_NAMED);
 
     private static final long NOT_VOID = Long.MAX_VALUE;
 

@@ -124,5 +124,35 @@ public final class VerifiedTransaction {
         public Boolean inherit(PayloadV2.Inherit payload) {
             return true;
         }
+
+        @Override
+        public Boolean booking(Payload.Booking payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean ask(Payload.Ask payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean answer(Payload.Answer payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean collect(Payload.Collect payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean cosign(Payload.Cosign payload) {
+            return true;
+        }
+
+        @Override
+        public Boolean configure(Payload.Configure payload) {
+            return true;
+        }
     }
 }

@@ -222,7 +222,7 @@ class ForkTest {
     }
 
     @Test
-    void rolesAndRemovalsAreNamedAsLeftBehind() {
+    void rolesAreLeftBehindAndRemovalsInherited() {
         for (KeyPair key : List.of(ANNA, BlockFixture.key("invitation"))) {
             MemberChange.Content content =
                     new MemberChange.Content(firstSpec.id(), key.publicKey(), Optional.empty(), 0);
@@ -237,20 +237,10 @@ class ForkTest {
                         Fork.Loss.ADMIN_ROLE,
                         List.of(ADMIN.publicKey()),
                         Fork.Loss.VALIDATOR_ROLE,
-                        List.of(VALIDATOR.publicKey()),
-                        Fork.Loss.REMOVAL,
-                        List.of(ANNA.publicKey())));
-    }
-
-    @Test
-    void aRemovedKeyThatSignsForAMemberIsNamed() {
-        include(BEN, join(firstSpec, BEN));
-        include(ANNA, new PayloadV2.SetKeys(new AccountKeys(Signers.of(BEN.publicKey()), 0)));
-        MemberChange.Content content = new MemberChange.Content(firstSpec.id(), BEN.publicKey(), Optional.empty(), 0);
-        include(ADMIN, new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(ADMIN)))));
-
-        assertThat(after(0, followed(firstSpec, first)).leftBehind())
-                .containsEntry(Fork.Loss.REMOVAL_OF_SIGNER, List.of(BEN.publicKey()));
+                        List.of(VALIDATOR.publicKey())));
+        assertThat(taken.parts().stream().flatMap(part -> part.books().removed().stream()))
+                .extracting(Inheritance.Member::key)
+                .containsExactly(ANNA.publicKey());
     }
 
     @Test

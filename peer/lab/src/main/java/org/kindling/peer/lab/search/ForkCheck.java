@@ -211,7 +211,13 @@ final class ForkCheck {
                     SET_KEYS,
                     RECOVER_KEYS,
                     READY,
-                    RENEW_SECRET -> Stream.empty();
+                    RENEW_SECRET,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> Stream.empty();
         };
     }
 

@@ -30,6 +30,7 @@ import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.route.ActivityRecorder;
 import org.kindling.peer.shell.api.route.BanRoutes;
+import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.CapsuleMint;
 import org.kindling.peer.shell.api.route.CertificateRoute;
 import org.kindling.peer.shell.api.route.EventStream;
@@ -88,6 +89,7 @@ final class Routes {
         router.route().failureHandler(ApiHttp::ignoreClosed);
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
+        books(new BooksRoutes(peer));
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
         changes(changes, new BanRoutes(peer));
@@ -176,6 +178,13 @@ final class Routes {
         serve(PeerRoutes.MEMBERS, members::members);
         serve(PeerRoutes.MEMBER, members::member);
         serve(PeerRoutes.FORECAST, members::forecast);
+    }
+
+    private void books(BooksRoutes books) {
+        serve(PeerRoutes.BOOKS, context -> books.books());
+        serve(PeerRoutes.SETTING, books::setting);
+        serve(PeerRoutes.REQUESTS, books::requests);
+        serve(PeerRoutes.REQUEST, books::request);
     }
 
     private void capsules(CapsuleMint mint) {

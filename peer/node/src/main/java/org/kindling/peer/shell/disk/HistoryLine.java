@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -109,17 +109,23 @@ public record HistoryLine(
 
     /** The sender of a received payment; empty if the address received no payment. */
     public Optional<Address> from() {
-        return received.isZero() || payments().isEmpty() ? Optional.empty() : transaction.map(Transaction::sender);
+        return received.isZero()
+                ? Optional.empty()
+                : payments().stream().map(Movement::from).findFirst();
     }
 
     /** The recipients of sent payments, each once; empty if the address sent no payment. */
     public List<Address> to() {
         return sent.isZero()
                 ? List.of()
-                : payments().stream().map(Payment::to).distinct().toList();
+                : payments().stream().map(Movement::to).distinct().toList();
     }
 
-    private List<Payment> payments() {
-        return transaction.map(Payloads::payments).orElse(List.of());
+    /** What a fork inherits has no payer. */
+    private List<Movement> payments() {
+        return transaction
+                .filter(given -> PayloadKind.of(given) != PayloadKind.INHERIT)
+                .map(given -> Movement.of(given.body()))
+                .orElse(List.of());
     }
 }

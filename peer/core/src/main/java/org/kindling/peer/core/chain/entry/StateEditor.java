@@ -1,14 +1,20 @@
 package org.kindling.peer.core.chain.entry;
 
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.NetworkSecret;
 
@@ -19,7 +25,7 @@ public interface StateEditor extends StateView {
     /** Sets the entry at this address, and keeps what others have paid to it. */
     void setNumber(Address entry, long value);
 
-    /** Adds existing units, so the balance stays below the supply. */
+    /** Adds existing units, which repay a debt first. */
     void credit(Address address, Amount amount);
 
     /** Counts bytes that this key writes without a fee. */
@@ -31,6 +37,9 @@ public interface StateEditor extends StateView {
 
     /** Also counts administrators, and ends a notice. */
     default void setMember(PublicKey key, MemberEntry entry) {
+        if (entry.role().isEmpty() && member(key).role().isPresent() && has(Feature.BOOKS) && !isTreasury(key)) {
+            StoredBooks.noteRemoval(this, key);
+        }
         boolean wasAdmin = isAdmin(key);
         boolean isAdmin = entry.is(MemberRole.ADMIN);
         setNumber(EntryKind.ADMINS.at(), admins() + (isAdmin ? 1 : 0) - (wasAdmin ? 1 : 0));
@@ -38,7 +47,7 @@ public interface StateEditor extends StateView {
         setNumber(EntryKind.ALSO_VALIDATOR.at(key), isAdmin && entry.is(MemberRole.VALIDATOR) ? 1 : 0);
         giveNotice(key, 0);
         if (wasAdmin != isAdmin) {
-            setNumber(EntryKind.ADMIN_SINCE.at(key), wasAdmin ? 0 : clockMillis());
+            Pauses.setTime(this, EntryKind.ADMIN_SINCE.at(key), wasAdmin ? 0 : clockMillis());
         }
         if (!entry.is(MemberRole.VALIDATOR)) {
             setAwaited(key, false);
@@ -46,7 +55,7 @@ public interface StateEditor extends StateView {
     }
 
     default void giveNotice(PublicKey admin, long dueMillis) {
-        setNumber(EntryKind.NOTICE.at(admin), dueMillis);
+        Pauses.setDeadline(this, EntryKind.NOTICE.at(admin), dueMillis);
     }
 
     default void setAwaited(PublicKey validator, boolean isAwaited) {
@@ -81,6 +90,58 @@ public interface StateEditor extends StateView {
     /** Gives an account these signers from that time on, unless its keys are set before. */
     default void startRecovery(Address account, KeyStatus.Pending recovery) {
         StoredKeys.write(this, account, recovery);
+    }
+
+    // ------------------------------------------------------------------ books
+
+    /** Sets a value, or the default, and ends the proposal for it. */
+    default void choose(Setting setting, Optional<PublicKey> member, OptionalLong value) {
+        StoredSettings.write(this, setting, member, value);
+    }
+
+    default void propose(Setting setting, Optional<PublicKey> member, StoredSettings.Proposal proposal) {
+        StoredSettings.write(this, setting, member, proposal);
+    }
+
+    /** Takes units from an account that has such {@link #funds}; what its balance lacks becomes a debt. */
+    default void debit(Address address, Amount amount) {
+        Account account = account(address);
+        long lacking = Math.max(0, amount.units() - account.balance().units());
+        put(address, new Account(Amount.of(account.balance().units() + lacking - amount.units()), account.nonce()));
+        addDebt(address, lacking);
+    }
+
+    /** @param units negative for a repayment */
+    default void addDebt(Address account, long units) {
+        if (units != 0) {
+            setNumber(EntryKind.DEBT.at(account, 0), debt(account) + units);
+            setNumber(EntryKind.DEBTS.at(), debts() + units);
+        }
+    }
+
+    default void setProgress(Request request, Progress progress) {
+        setNumber(StoredBooks.entry(request), progress.stored());
+    }
+
+    default void open(Request request) {
+        setProgress(
+                request, new Progress(Progress.Stage.OPEN, 0, request.schedule().periods(), 0));
+    }
+
+    default void cosign(Request request, PublicKey signer) {
+        setNumber(StoredBooks.vote(request, signer), 1);
+    }
+
+    /** From now on, what is due of this request can be collected. */
+    default void agree(Request request) {
+        setProgress(
+                request,
+                new Progress(Progress.Stage.AGREED, 0, request.schedule().periods(), removals(request.payer())));
+        setNumber(EntryKind.REQUESTS.at(), orders() + 1);
+    }
+
+    default void setBooked(Address account, Hash mark) {
+        setNumber(EntryKind.BOOKED.at(account, mark), 1);
     }
 
     // ------------------------------------------------------------------ stakes

@@ -1,6 +1,8 @@
 package org.kindling.peer.core.chain.entry;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -10,9 +12,14 @@ import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.NetworkSecret;
 import org.kindling.protocol.membership.RenewedSecret;
@@ -53,6 +60,26 @@ public interface StateView {
         return expiry.isPast(height, expiry instanceof Expiry.AtTime ? clockMillis() : 0);
     }
 
+    /** The most bytes of transactions in the next block. */
+    default int blockBytesMax() {
+        return Math.toIntExact(setting(Setting.BLOCK_SIZE, Optional.empty()).orElse(Block.BYTES_MAX));
+    }
+
+    /** For how long nothing must have become final before an exclusion counts, besides the usual eight checkpoints. */
+    default long stallMillis() {
+        return number(EntryKind.STALL_IN_FORCE.at());
+    }
+
+    /** The value that the network has chosen; empty for the default. */
+    default OptionalLong setting(Setting setting, Optional<PublicKey> member) {
+        return StoredSettings.read(this, setting, member);
+    }
+
+    /** The value for which too few have voted so far. */
+    default Optional<StoredSettings.Proposal> proposal(Setting setting, Optional<PublicKey> member) {
+        return StoredSettings.proposal(this, setting, member);
+    }
+
     /** What a member may write in a day without a fee; 0 if there is no limit. */
     default long quotaBytes() {
         return number(EntryKind.QUOTA.at());
@@ -81,14 +108,14 @@ public interface StateView {
         return number(EntryKind.ADMINS.at());
     }
 
-    /** When the key last became an administrator; 0 for a founder, and without {@link Feature#CLOCK}. */
+    /** When the key last became an administrator, plus the pauses since; 0 for a founder, and without a clock. */
     default long adminSinceMillis(PublicKey key) {
-        return number(EntryKind.ADMIN_SINCE.at(key));
+        return Pauses.time(this, EntryKind.ADMIN_SINCE.at(key));
     }
 
     /** From when on other administrators can remove this one; 0 if it has had no notice. */
     default long noticeDueMillis(PublicKey key) {
-        return number(EntryKind.NOTICE.at(key));
+        return Pauses.time(this, EntryKind.NOTICE.at(key));
     }
 
     /** Whether this validator is appointed, but does not count before its first sign of life. */
@@ -130,6 +157,94 @@ public interface StateView {
     /** The keys of an account by the clock of the state; empty if it has never changed them. */
     default Optional<KeyStatus> keys(Address account) {
         return hasKeyChanges() ? StoredKeys.read(this, account) : Optional.empty();
+    }
+
+    /** How long a recovery of this account takes; 0 if there can be none. The treasury always has one. */
+    default long recoveryMillis(PublicKey firstKey) {
+        long chosen = number(EntryKind.RECOVERY_DELAY.at(Address.of(firstKey), 0));
+        return chosen == 0 && isTreasury(firstKey) ? StoredBooks.TREASURY_RECOVERY_MILLIS : chosen;
+    }
+
+    // ------------------------------------------------------------------ books
+
+    /** The first key of the club's account. */
+    default Optional<PublicKey> treasury() {
+        return StoredBooks.treasury(this);
+    }
+
+    default boolean isTreasury(PublicKey firstKey) {
+        return StoredBooks.isTreasury(this, firstKey);
+    }
+
+    /** The sum of all balances less all debts; 0 without members, and before {@link Feature#BOOKS}. */
+    default long supply() {
+        return number(EntryKind.SUPPLY.at());
+    }
+
+    /** What an account owes. Its balance is 0 meanwhile, because what it receives repays the debt first. */
+    default long debt(Address account) {
+        return debts() == 0 ? 0 : number(EntryKind.DEBT.at(account, 0));
+    }
+
+    /** The sum of all debts. */
+    default long debts() {
+        return number(EntryKind.DEBTS.at());
+    }
+
+    /** What an account may owe. Only members have credit. */
+    default long creditLimit(PublicKey firstKey) {
+        return StoredBooks.limit(this, firstKey);
+    }
+
+    /** What an account may borrow besides its debt. */
+    default long unusedCredit(PublicKey firstKey) {
+        return StoredBooks.unusedCredit(this, firstKey);
+    }
+
+    /** What an account can pay, with its credit. */
+    default long funds(PublicKey firstKey) {
+        return account(Address.of(firstKey)).balance().units() + unusedCredit(firstKey);
+    }
+
+    /** The account of a sender with its {@link #funds} as the balance. */
+    default Account funds(Transaction transaction) {
+        Account account = account(transaction.sender());
+        long credit = unusedCredit(transaction.body().sender());
+        return credit == 0 ? account : new Account(account.balance().plus(Amount.of(credit)), account.nonce());
+    }
+
+    /** Whether a member's phone reads only its own account. */
+    default boolean areDebtsPrivate() {
+        return setting(Setting.PRIVATE_DEBTS, Optional.empty()).orElse(0) > 0;
+    }
+
+    /** An order counts as stopped from the removal of its payer on. */
+    default Progress progress(Request request) {
+        return StoredBooks.progress(this, request);
+    }
+
+    /** The present signers of the payer that have voted for a request, and are not removed. */
+    default List<PublicKey> cosigners(Request request) {
+        return keys(request.from()).stream()
+                .flatMap(status -> status.keys().signers().keys().stream())
+                .filter(key -> number(StoredBooks.vote(request, key)) > 0
+                        && !member(key).isRemoved())
+                .toList();
+    }
+
+    /** How often this member was removed, as far as orders count that. */
+    default int removals(PublicKey member) {
+        return (int) number(EntryKind.REMOVALS.at(Address.of(member), 0));
+    }
+
+    /** How many standing orders were ever agreed. */
+    default long orders() {
+        return number(EntryKind.REQUESTS.at());
+    }
+
+    /** Whether this account has used the mark of a booking. */
+    default boolean isBooked(Address account, Hash mark) {
+        return number(EntryKind.BOOKED.at(account, mark)) > 0;
     }
 
     // ------------------------------------------------------------------ stakes

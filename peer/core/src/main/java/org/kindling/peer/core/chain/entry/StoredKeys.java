@@ -23,7 +23,7 @@ final class StoredKeys {
         if (sequence == 0) {
             return Optional.empty();
         }
-        long dueMillis = state.number(EntryKind.RECOVERY_DUE.at(account, 0));
+        long dueMillis = Pauses.time(state, EntryKind.RECOVERY_DUE.at(account, 0));
         boolean isRecovered = dueMillis > 0 && state.clockMillis() >= dueMillis;
         return Optional.of(new KeyStatus(
                 new PublicKey(StoredBytes.read(state, words(EntryKind.FIRST_KEY, account))),
@@ -44,14 +44,14 @@ final class StoredKeys {
         state.setNumber(ANY_CHANGE, 1);
         state.setNumber(changes, state.number(changes) + 1);
         state.setNumber(EntryKind.RECOVERY_DELAY.at(account, 0), keys.recoveryMillis());
-        state.setNumber(EntryKind.RECOVERY_DUE.at(account, 0), 0);
+        Pauses.setDeadline(state, EntryKind.RECOVERY_DUE.at(account, 0), 0);
         StoredBytes.write(state, words(EntryKind.SIGNERS, account), encoded(keys.signers()));
         StoredBytes.write(state, words(EntryKind.NEXT_SIGNERS, account), Bytes.EMPTY);
     }
 
     static void write(StateEditor state, Address account, KeyStatus.Pending recovery) {
         StoredBytes.write(state, words(EntryKind.NEXT_SIGNERS, account), encoded(recovery.signers()));
-        state.setNumber(EntryKind.RECOVERY_DUE.at(account, 0), recovery.dueMillis());
+        Pauses.setDeadline(state, EntryKind.RECOVERY_DUE.at(account, 0), recovery.dueMillis());
     }
 
     private static IntFunction<Address> words(EntryKind kind, Address account) {

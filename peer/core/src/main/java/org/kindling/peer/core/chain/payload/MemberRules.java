@@ -2,15 +2,18 @@ package org.kindling.peer.core.chain.payload;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.Grant;
@@ -100,7 +103,7 @@ public record MemberRules(NetworkSpec spec) {
         }
     }
 
-    /** Makes the founding validators and administrators members. */
+    /** Makes the founding validators and administrators members, and names the treasury. */
     public void found(StateEditor state) {
         if (!spec.membership().isOn()) {
             return;
@@ -114,5 +117,15 @@ public record MemberRules(NetworkSpec spec) {
             state.setMember(
                     admin, new MemberEntry(Optional.of(isBoth ? MemberRole.VALIDATOR_ADMIN : MemberRole.ADMIN), 0));
         }
+        foundingTreasury().ifPresent(key -> state.choose(Setting.TREASURY, Optional.of(key), OptionalLong.of(1)));
+    }
+
+    /** The administrator that owns all units. Rationale: released wallets refuse a spec with a further field. */
+    private Optional<PublicKey> foundingTreasury() {
+        List<Address> owners =
+                spec.allocations().stream().map(NetworkSpec.Allocation::owner).toList();
+        return spec.membership().admins().stream()
+                .filter(admin -> Feature.BOOKS.isIn(spec.firstRules()) && owners.equals(List.of(Address.of(admin))))
+                .findFirst();
     }
 }

@@ -1,13 +1,12 @@
 package org.kindling.peer.core.chain.state;
 
+import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
-import org.kindling.protocol.ledger.Account;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
@@ -24,7 +23,7 @@ import org.kindling.protocol.ledger.Slot;
 public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, long locked) {
 
     /** Without slots the clock has this step. Rationale: a miner changes the time of its block, but not the state. */
-    private static final long CLOCK_STEP_MILLIS = 60_000;
+    static final long CLOCK_STEP_MILLIS = 60_000;
 
     private static final ActiveRules FIRST = new ActiveRules(RuleSet.FIRST, 0, Slot.GENESIS, Slot.GENESIS, 0);
 
@@ -46,7 +45,10 @@ public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, l
 
     /** The state with the rules that a network has from the start. */
     public static StateTrie atGenesis(NetworkSpec spec, StateTrie state) {
-        return new ActiveRules(spec.firstRules(), 0, Slot.GENESIS, Slot.GENESIS, 0).storedIn(state);
+        StateChanges changes =
+                new StateChanges(new ActiveRules(spec.firstRules(), 0, Slot.GENESIS, Slot.GENESIS, 0).storedIn(state));
+        BlockEnd.noteSupply(spec, changes, spec.genesisSupply());
+        return changes.applied();
     }
 
     /** What the clock of the state shows in a block with this time. */
@@ -63,10 +65,12 @@ public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, l
 
     /** The state as the transactions of a block at this time find it. */
     public StateTrie opened(NetworkSpec spec, StateTrie state, long timeMillis) {
-        Address clock = EntryKind.CLOCK.at();
-        return Feature.CLOCK.isIn(rules)
-                ? state.with(clock, new Account(state.account(clock).balance(), clockAt(spec, timeMillis)))
-                : state;
+        if (!Feature.CLOCK.isIn(rules)) {
+            return state;
+        }
+        StateChanges changes = new StateChanges(state);
+        Pauses.setClock(changes, clockAt(spec, timeMillis));
+        return changes.applied();
     }
 
     /** These rules after a decision. */

@@ -46,7 +46,7 @@ public final class GivenNames {
             case RENAME ->
                 List.of(new Inheritance.Member(
                         ((PayloadV2.Rename) payload).member(), ((PayloadV2.Rename) payload).name()));
-            case INHERIT -> ((PayloadV2.Inherit) payload).part().members();
+            case INHERIT -> ((PayloadV2.Inherit) payload).part().named();
             case TRANSFER,
                     INSCRIPTION,
                     NOTARISATION,
@@ -58,7 +58,13 @@ public final class GivenNames {
                     SET_KEYS,
                     RECOVER_KEYS,
                     READY,
-                    RENEW_SECRET -> List.of();
+                    RENEW_SECRET,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> List.of();
         };
     }
 

@@ -29,6 +29,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TwoVotes;
@@ -122,24 +123,39 @@ public final class LedgerTransition {
         if (change.isPresent() && !isValid(change.get(), before, content.height())) {
             return new Result.Refused(Fault.BLOCK_RULE_CHANGE);
         }
+        int bytesMax = before.accounts().blockBytesMax();
+        if (bytesMax < Block.BYTES_MAX
+                && content.transactions().stream()
+                                .mapToLong(Transaction::sizeBytes)
+                                .sum()
+                        > bytesMax) {
+            return new Result.Refused(Fault.BLOCK_TOO_LARGE);
+        }
         ActiveRules earlier = ActiveRules.of(before.accounts());
         ActiveRules active = rulesOf(content, earlier, before.votes());
         StateTrie opened = active.opened(
                 spec,
                 active.equals(earlier) ? before.accounts() : active.storedIn(before.accounts()),
                 content.timeMillis());
-        long room = Amount.MAX_UNITS - before.supply().units();
-        Amount reward =
-                Amount.of(Math.min(room, issuance.rewardAt(content.height()).units()));
+        Amount reward = Amount.of(Math.min(
+                room(before.supply(), active),
+                issuance.rewardAt(content.height()).units()));
         StateTransition.Result moved =
                 accounts.apply(opened, content.height(), content.producer(), content.transactions(), reward);
         if (!(moved instanceof StateTransition.Result.Moved after)) {
             return new Result.Refused(Fault.BLOCK_TRANSACTION);
         }
         Amount supply = before.supply().plus(reward).minus(after.stakes().burnt());
-        return spec.voting().isOn()
+        Result result = spec.voting().isOn()
                 ? applyVotes(before, content, active, after, supply)
                 : new Result.Moved(new LedgerState(after.state(), supply, before.votes()));
+        return result.fold(state -> new Result.Moved(BlockEnd.closed(spec, active, state)), Result.Refused::new);
+    }
+
+    /** The units that rewards may still create. Where members can borrow, they leave room for that. */
+    private long room(Amount supply, ActiveRules active) {
+        long reserved = spec.membership().isOn() && Feature.BOOKS.isIn(active.rules()) ? Setting.DEBTS_MAX : 0;
+        return Math.max(0, Amount.MAX_UNITS - reserved - supply.units());
     }
 
     /**
@@ -218,12 +234,16 @@ public final class LedgerTransition {
         }
         Map<Address, Amount> earned = rewards.of(content.timeMillis(), content.producer(), content.votes());
         Amount total = earned.values().stream().reduce(Amount.ZERO, Amount::plus);
-        boolean fitsSupply = supply.canHold(total);
+        boolean fitsSupply = total.units() <= room(supply, active);
         if (fitsSupply) {
             earned.forEach(changes::credit);
         }
         Amount supplyAfter = fitsSupply ? supply.plus(total) : supply;
-        List<Recovery> exclusions = exclusions(content.transactions(), active);
+        long stalledSlots = BlockEnd.stalledSlots(active, before.votes(), spec.slotAt(content.timeMillis()));
+        List<Recovery> exclusions =
+                stalledSlots * spec.voting().slotMillis() >= before.accounts().stallMillis()
+                        ? exclusions(content.transactions(), active)
+                        : List.of();
         List<Recovery> ofAdministrators = exclusions.stream()
                 .filter(exclusion -> Feature.EXCLUSION_BY_ADMINISTRATORS.isIn(active.rules())
                         && members.isApproved(before.accounts(), exclusion))
@@ -244,6 +264,7 @@ public final class LedgerTransition {
                                     .flatMap(exclusion -> exclusion.content().absent().stream())
                                     .filter(key -> votes.stakeOf(key) == 0)
                                     .forEach(key -> MemberRules.exclude(changes, key));
+                            BlockEnd.followStall(before.accounts(), changes, votes);
                             return new Result.Moved(new LedgerState(changes.applied(), supplyAfter, votes));
                         },
                         Result.Refused::new);

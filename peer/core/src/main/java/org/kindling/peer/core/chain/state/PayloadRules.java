@@ -2,18 +2,22 @@ package org.kindling.peer.core.chain.state;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -30,6 +34,11 @@ public final class PayloadRules {
     public PayloadRules(NetworkSpec spec) {
         this.spec = spec;
         this.inheritance = new InheritanceGate(spec);
+    }
+
+    /** The first version of the rules that knows the payload of this transaction. */
+    public static int firstVersionOf(Transaction transaction) {
+        return RuleSelector.of(transaction).feature().firstVersion();
     }
 
     /** What a transaction credits to other accounts. */
@@ -69,7 +78,8 @@ public final class PayloadRules {
         if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction)) {
             return Optional.of(Fault.QUOTA_USED_UP);
         }
-        return isStranger(state, transaction.body()) ? Optional.of(Fault.NOT_A_MEMBER) : rule.fault(state, context);
+        Optional<Fault> barred = writerFault(state, transaction, version);
+        return barred.isPresent() ? barred : rule.fault(state, context);
     }
 
     /** A role stays with its key, so that key administers by itself as long as it spends nothing. */
@@ -86,11 +96,26 @@ public final class PayloadRules {
                 .equals(body.signers().orElse(own));
     }
 
-    /** In a community only members write. The rule of a free payload has its own condition. */
-    private boolean isStranger(StateView state, TransactionBody body) {
-        return spec.membership().access() == MembershipRules.Access.COMMUNITY
-                && !body.payload().isFree()
+    /**
+     * In a community only members write. The rule of a free payload has its own condition. The treasury belongs to the
+     * club: it outlives the role of its first key, and a removed signer can neither pay nor object to its recovery.
+     */
+    private Optional<Fault> writerFault(StateView state, Transaction transaction, long version) {
+        TransactionBody body = transaction.body();
+        if (!spec.membership().isOn() || body.payload().isFree()) {
+            return Optional.empty();
+        }
+        if (Feature.BOOKS.isIn(version) && state.isTreasury(body.sender())) {
+            Stream<PublicKey> signers = body.signers().isEmpty()
+                    ? Stream.of(body.sender())
+                    : transaction.approvals().stream().map(Recovery.Approval::operator);
+            return signers.anyMatch(key -> state.member(key).isRemoved())
+                    ? Optional.of(Fault.SIGNER_REMOVED)
+                    : Optional.empty();
+        }
+        boolean isStranger = spec.membership().access() == MembershipRules.Access.COMMUNITY
                 && state.member(body.sender()).role().isEmpty();
+        return isStranger ? Optional.of(Fault.NOT_A_MEMBER) : Optional.empty();
     }
 
     /** Applies a transaction without faults, whose cost is debited and whose payments are credited. */
@@ -106,8 +131,17 @@ public final class PayloadRules {
     /** Applies only what concerns validators and members, which needs no account of a user. */
     void applyToValidators(StateEditor state, StakeChanges stakes, Transaction transaction, Height height) {
         boolean isFollowed = switch (PayloadKind.of(transaction)) {
-            case STAKE, UNSTAKE, WITHDRAWAL, EXCLUSION, READY, JOIN, CHANGE_MEMBER, RENAME, RENEW_SECRET -> true;
-            case TRANSFER, INSCRIPTION, NOTARISATION, SET_KEYS, RECOVER_KEYS, INHERIT -> false;
+            case STAKE, UNSTAKE, WITHDRAWAL, EXCLUSION, READY, JOIN, CHANGE_MEMBER, RENAME, RENEW_SECRET, CONFIGURE ->
+                true;
+            // The entries may have the length of a stall.
+            case INHERIT ->
+                !((PayloadV2.Inherit) transaction.body().payload())
+                        .part()
+                        .books()
+                        .entries()
+                        .isEmpty();
+            case TRANSFER, INSCRIPTION, NOTARISATION, SET_KEYS, RECOVER_KEYS, BOOKING, ASK, ANSWER, COLLECT, COSIGN ->
+                false;
         };
         if (isFollowed) {
             RuleSelector.of(transaction).apply(state, stakes, new RuleContext(spec, transaction, height));

@@ -4,6 +4,7 @@ import java.util.OptionalLong;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Transaction;
 
 /** The bytes that each member may write in a day (UTC) without a fee. All keys without a role share one quota. */
@@ -15,7 +16,9 @@ public final class Quota {
     /** The bytes of this transaction that count: none if it pays a unit per started KiB, or administers the network. */
     public static long charge(StateView state, Transaction transaction) {
         boolean isPaid = transaction.body().fee().units() >= (transaction.sizeBytes() + KIB - 1) / KIB;
-        return isPaid || PayloadRules.isAdministration(state, transaction) ? 0 : transaction.sizeBytes();
+        boolean administers =
+                PayloadRules.isAdministration(state, transaction) && PayloadKind.of(transaction) != PayloadKind.COSIGN;
+        return isPaid || administers ? 0 : transaction.sizeBytes();
     }
 
     /** What this key may still write today; empty if the network has no quota. */

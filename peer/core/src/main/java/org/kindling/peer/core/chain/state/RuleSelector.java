@@ -7,6 +7,12 @@ import org.kindling.peer.core.chain.payload.account.NotarisationRule;
 import org.kindling.peer.core.chain.payload.account.RecoverKeysRule;
 import org.kindling.peer.core.chain.payload.account.SetKeysRule;
 import org.kindling.peer.core.chain.payload.account.TransferRule;
+import org.kindling.peer.core.chain.payload.books.AnswerRule;
+import org.kindling.peer.core.chain.payload.books.AskRule;
+import org.kindling.peer.core.chain.payload.books.BookingRule;
+import org.kindling.peer.core.chain.payload.books.CollectRule;
+import org.kindling.peer.core.chain.payload.books.ConfigureRule;
+import org.kindling.peer.core.chain.payload.books.CosignRule;
 import org.kindling.peer.core.chain.payload.member.ChangeMemberRule;
 import org.kindling.peer.core.chain.payload.member.JoinRule;
 import org.kindling.peer.core.chain.payload.member.RenameRule;
@@ -104,5 +110,35 @@ final class RuleSelector implements PayloadCases<PayloadRule> {
     @Override
     public PayloadRule inherit(PayloadV2.Inherit payload) {
         return new InheritRule(payload);
+    }
+
+    @Override
+    public PayloadRule booking(Payload.Booking payload) {
+        return new BookingRule(payload);
+    }
+
+    @Override
+    public PayloadRule ask(Payload.Ask payload) {
+        return new AskRule(payload);
+    }
+
+    @Override
+    public PayloadRule answer(Payload.Answer payload) {
+        return new AnswerRule(payload);
+    }
+
+    @Override
+    public PayloadRule collect(Payload.Collect payload) {
+        return new CollectRule(payload);
+    }
+
+    @Override
+    public PayloadRule configure(Payload.Configure payload) {
+        return new ConfigureRule(payload);
+    }
+
+    @Override
+    public PayloadRule cosign(Payload.Cosign payload) {
+        return new CosignRule(payload);
     }
 }

@@ -6,6 +6,7 @@ import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
@@ -51,6 +52,26 @@ public final class StakesInBlock {
         return isAllowed;
     }
 
+    /**
+     * As {@link #take}, if the sender can pay for it. What the added ones have paid to the sender does not count, but
+     * what they have collected from it does, and a limit that they have lowered.
+     */
+    public boolean takePaid(Transaction transaction) {
+        boolean isAllowed = !accounts.funds(transaction).balance().isLessThan(transaction.cost())
+                && fault(transaction).isEmpty()
+                && hasRoomFor(transaction);
+        if (isAllowed) {
+            accounts.debit(transaction.sender(), transaction.cost());
+            rules.apply(accounts, changes, transaction, height);
+        }
+        return isAllowed;
+    }
+
+    /** The nonce of an account before the block. */
+    public long firstNonce(Address sender) {
+        return accounts.number(sender);
+    }
+
     /** The fault of a transaction after the added ones, apart from its cost; empty if it has none. */
     public Optional<Fault> fault(Transaction transaction) {
         return rules.fault(accounts, transaction, height);
@@ -71,7 +92,13 @@ public final class StakesInBlock {
                     RECOVER_KEYS,
                     RENEW_SECRET,
                     RENAME,
-                    INHERIT -> false;
+                    INHERIT,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> false;
         };
         return !changesStake || changes.validators() < changesMax;
     }

@@ -94,10 +94,14 @@ public final class StateTransition {
             return fault;
         }
         Amount cost = transaction.cost();
-        if (!account.covers(cost)) {
+        if (account.covers(cost)) {
+            account.spend(cost);
+        } else if (cost.units() <= changes.funds(transaction.body().sender())) {
+            changes.debit(transaction.sender(), cost);
+            account.spend(Amount.ZERO);
+        } else {
             return Optional.of(Fault.BALANCE_TOO_LOW);
         }
-        account.spend(cost);
         return Optional.empty();
     }
 

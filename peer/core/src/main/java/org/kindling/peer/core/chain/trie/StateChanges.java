@@ -91,8 +91,10 @@ public final class StateChanges implements StateEditor {
 
     @Override
     public void credit(Address address, Amount amount) {
+        long repaid = Math.min(amount.units(), debt(address));
+        addDebt(address, -repaid);
         Entry entry = entry(address);
-        entry.set(entry.units + amount.units(), entry.nonce);
+        entry.set(entry.units + amount.units() - repaid, entry.nonce);
     }
 
     public StateTrie applied() {

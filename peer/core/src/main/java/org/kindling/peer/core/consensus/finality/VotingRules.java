@@ -84,7 +84,7 @@ public record VotingRules(
     }
 
     /** Number of slots without finality before absent validators lose weight. */
-    long stallSlots() {
+    public long stallSlots() {
         return (long) STALL * interval;
     }
 }

@@ -136,7 +136,13 @@ public final class LedgerAudit {
                     CHANGE_MEMBER,
                     READY,
                     RENEW_SECRET,
-                    RENAME -> List.of();
+                    RENAME,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> List.of();
         };
         credited.forEach(
                 payment -> balances.merge(payment.to(), payment.amount().units(), Long::sum));

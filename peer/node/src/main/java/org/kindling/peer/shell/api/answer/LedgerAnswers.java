@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.kindling.api.books.BookingSummary;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.FinalityTime;
@@ -16,6 +17,7 @@ import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.HistoryPage;
@@ -53,7 +55,8 @@ public final class LedgerAnswers {
                 transaction.body().payload().fold(new PayloadAnswers(this, transaction)),
                 PaymentReference.within(transaction).or(() -> reference).or(() -> stored.map(PaymentReference::text)),
                 transaction.body().validUntil().time(),
-                transaction.body().signers().map(any -> MemberAnswers.approvers(transaction.approvals())));
+                transaction.body().signers().map(any -> MemberAnswers.approvers(transaction.approvals())),
+                BookingSummary.of(transaction.body()));
     }
 
     /** @param delay what keeps it out of the next block */
@@ -122,7 +125,8 @@ public final class LedgerAnswers {
                 account.balance().units(),
                 account.nonce(),
                 view.nextNonce(address),
-                view.keys(address).map(LedgerAnswers::keys));
+                view.keys(address).map(LedgerAnswers::keys),
+                Optional.of(StateView.of(view::account).debt(address)).filter(debt -> debt > 0));
     }
 
     private static AccountAnswer.Keys keys(KeyStatus status) {
@@ -172,6 +176,7 @@ public final class LedgerAnswers {
                 line.transaction()
                         .map(transaction -> transaction.body().payload())
                         .filter(Payload.Notarisation.class::isInstance)
-                        .map(payload -> ((Payload.Notarisation) payload).document()));
+                        .map(payload -> ((Payload.Notarisation) payload).document()),
+                line.transaction().map(Transaction::body).flatMap(BookingSummary::of));
     }
 }

@@ -16,6 +16,7 @@ import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
@@ -73,6 +74,7 @@ public final class MemberAnswers {
 
     public static MemberAnswer member(PeerView view, PublicKey key, MemberAnswer.Provenance provenance) {
         PeerView.MemberKey known = view.memberKey(key);
+        StateView state = view::account;
         return new MemberAnswer(
                 key,
                 NodeId.of(key),
@@ -87,7 +89,10 @@ public final class MemberAnswers {
                 Times.ifSet(known.noticeDueMillis()),
                 view.freeBytes(key).stream().boxed().findFirst(),
                 Optional.of(view.account(Address.of(key)).balance().units()),
-                /* machine= */ Optional.empty());
+                /* machine= */ Optional.empty(),
+                Optional.of(state.debt(Address.of(key))).filter(debt -> debt > 0),
+                Optional.of(state.creditLimit(key)).filter(limit -> limit > 0),
+                ifTrue(state.isTreasury(key)));
     }
 
     private static Optional<Boolean> ifTrue(boolean value) {

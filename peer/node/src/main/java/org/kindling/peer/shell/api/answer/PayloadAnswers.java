@@ -1,14 +1,20 @@
 package org.kindling.peer.shell.api.answer;
 
 import java.util.List;
+import java.util.Optional;
 import org.kindling.api.ledger.KeysSummary;
 import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.peer.core.chain.state.PayloadRules;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberName;
@@ -17,7 +23,11 @@ import org.kindling.protocol.membership.MemberName;
 record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements PayloadCases<PayloadSummary> {
     @Override
     public PayloadSummary transfer(Payload.Transfer payload) {
-        return new PayloadSummary.Transfer(payload.payments().stream()
+        return paying(payload.payments());
+    }
+
+    private PayloadSummary paying(List<Payment> payments) {
+        return new PayloadSummary.Transfer(payments.stream()
                 .map(payment -> new PayloadSummary.Payment(
                         ledger.address(payment.to()), payment.amount().units()))
                 .toList());
@@ -105,5 +115,56 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
                 part.units().units(),
                 part.members().size(),
                 part.keys().size()));
+    }
+
+    @Override
+    public PayloadSummary booking(Payload.Booking payload) {
+        return paying(payload.payments());
+    }
+
+    @Override
+    public PayloadSummary ask(Payload.Ask payload) {
+        return new PayloadSummary.Ask(payload.requests(transaction.sender()).stream()
+                .map(request -> new PayloadSummary.Asked(
+                        request.id(),
+                        ledger.address(request.from()),
+                        request.amount().units()))
+                .toList());
+    }
+
+    @Override
+    public PayloadSummary answer(Payload.Answer payload) {
+        return payload.pays()
+                ? paying(PayloadRules.paymentsOf(transaction))
+                : new PayloadSummary.Answer(Slug.of(payload.action()));
+    }
+
+    @Override
+    public PayloadSummary collect(Payload.Collect payload) {
+        Request order = payload.order();
+        return new PayloadSummary.Collect(new PayloadSummary.Collected(
+                ledger.address(order.from()),
+                ledger.address(order.payee()),
+                payload.amount().units(),
+                Optional.of(order.schedule())
+                        .filter(Schedule::isRecurring)
+                        .map(schedule -> schedule.day(payload.first()).toString()),
+                payload.periods()));
+    }
+
+    @Override
+    public PayloadSummary configure(Payload.Configure payload) {
+        return new PayloadSummary.Configure(
+                Slug.of(payload.setting()),
+                payload.member(),
+                payload.value().stream().boxed().findFirst());
+    }
+
+    @Override
+    public PayloadSummary cosign(Payload.Cosign payload) {
+        return new PayloadSummary.Cosign(
+                ledger.address(Address.of(payload.account())),
+                payload.answer().map(answer -> Slug.of(answer.action())).orElse("ask"),
+                payload.requests().stream().map(Request::id).toList());
     }
 }

@@ -25,6 +25,7 @@ public enum ApiError {
     UNKNOWN_PATH(Problem::notFound, "see /openapi.yaml for all paths"),
     UNKNOWN_BLOCK(Problem::notFound, "there is no block %s here; the newest is at /v1/head"),
     UNKNOWN_TRANSACTION(Problem::notFound, "transaction %s is neither pending nor in a known block"),
+    UNKNOWN_REQUEST(Problem::notFound, "request %s is in no block; /v1/requests lists those that are"),
     UNKNOWN_INSTRUCTION(
             Problem::notFound, "unknown instruction '%s'; use mine, stop-mining, or befriend and unfriend with %s"),
     NO_VALIDATORS(Problem::notFound, "there are no validators in this network, so nothing can be staked"),

@@ -92,7 +92,7 @@ public final class Parameters {
 
     /** @param allowed what the parameter can be, for the error message */
     /** False if it is absent. */
-    static boolean flag(RoutingContext context, String name) {
+    public static boolean flag(RoutingContext context, String name) {
         String text = context.queryParams().get(name);
         if (text != null && !text.equals("true") && !text.equals("false")) {
             throw bad(name, name + " is true or false");

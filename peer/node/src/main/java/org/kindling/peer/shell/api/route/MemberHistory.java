@@ -91,7 +91,13 @@ final class MemberHistory {
                     RECOVER_KEYS,
                     READY,
                     RENEW_SECRET,
-                    RENAME -> () -> {};
+                    RENAME,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> () -> {};
         };
         note.run();
     }
@@ -112,7 +118,7 @@ final class MemberHistory {
     }
 
     private void inherited(Inheritance.Part part, HistoryLine line) {
-        for (Inheritance.Member member : part.members()) {
+        for (Inheritance.Member member : part.named()) {
             origins.putIfAbsent(
                     member.key(),
                     new Provenance(

@@ -24,6 +24,7 @@ import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
 import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.peer.shell.api.route.ReadHandlers;
@@ -74,6 +75,11 @@ final class PublicRoutes {
                 PeerRoutes.FORECAST,
                 FROM_MEMORY,
                 context -> members.forecast(context).map(ForecastAnswer::withoutPresence));
+        BooksRoutes books = new BooksRoutes(peer);
+        serve(PeerRoutes.BOOKS, FROM_MEMORY, context -> books.books());
+        serve(PeerRoutes.SETTING, FROM_MEMORY, books::setting);
+        serve(PeerRoutes.REQUESTS, FROM_DISK, books::requests);
+        serve(PeerRoutes.REQUEST, FROM_DISK, books::request);
         ProofRoutes proofs = new ProofRoutes(peer);
         WalletClocks clocks = new WalletClocks(vertx, peer);
         serve(PeerRoutes.PROOF, FROM_MEMORY, context -> clocks.confirm(context).compose(done -> proofs.proof(context)));

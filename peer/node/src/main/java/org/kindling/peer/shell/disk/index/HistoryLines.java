@@ -16,9 +16,11 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -171,8 +173,7 @@ public final class HistoryLines {
 
         @Override
         public Map<Address, Flow> recoverKeys(PayloadV2.RecoverKeys payload) {
-            flows.putIfAbsent(Address.of(payload.recovery().content().account()), new Flow(Amount.ZERO, Amount.ZERO));
-            return flows;
+            return concern(Address.of(payload.recovery().content().account()));
         }
 
         @Override
@@ -193,7 +194,64 @@ public final class HistoryLines {
         @Override
         public Map<Address, Flow> inherit(PayloadV2.Inherit payload) {
             credit(payload.part().balances());
-            return payload.part().members().isEmpty() ? flows : registered();
+            Inheritance.Books books = payload.part().books();
+            books.debts().forEach(debt -> flows.merge(debt.to(), new Flow(debt.amount(), Amount.ZERO), Flow::plus));
+            if (!books.requests().isEmpty()) {
+                concern(EntryKind.REQUESTS.at());
+            }
+            return payload.part().named().isEmpty() ? flows : registered();
+        }
+
+        @Override
+        public Map<Address, Flow> booking(Payload.Booking payload) {
+            credit(payload.payments());
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> ask(Payload.Ask payload) {
+            payload.shares().forEach(share -> concern(Address.of(share.payer())));
+            return concern(EntryKind.REQUESTS.at());
+        }
+
+        @Override
+        public Map<Address, Flow> answer(Payload.Answer payload) {
+            Request request = payload.request();
+            if (payload.pays()) {
+                credit(List.of(new Payment(request.payee(), request.amount())));
+            } else if (payload.action() == Payload.Answer.Action.ACCEPT) {
+                concern(EntryKind.REQUESTS.at());
+            }
+            concern(request.from());
+            return concern(request.payee());
+        }
+
+        @Override
+        public Map<Address, Flow> collect(Payload.Collect payload) {
+            flows.merge(payload.order().from(), new Flow(payload.amount(), Amount.ZERO), Flow::plus);
+            credit(List.of(new Payment(payload.order().payee(), payload.amount())));
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> configure(Payload.Configure payload) {
+            payload.member().map(Address::of).ifPresent(this::concern);
+            return flows;
+        }
+
+        @Override
+        public Map<Address, Flow> cosign(Payload.Cosign payload) {
+            for (Request request : payload.requests()) {
+                concern(request.from());
+                concern(request.payee());
+            }
+            return concern(EntryKind.REQUESTS.at());
+        }
+
+        /** Gives an address a line, even if nothing moves. */
+        private Map<Address, Flow> concern(Address address) {
+            flows.putIfAbsent(address, new Flow(Amount.ZERO, Amount.ZERO));
+            return flows;
         }
 
         private void credit(List<Payment> payments) {
@@ -203,8 +261,7 @@ public final class HistoryLines {
         }
 
         private Map<Address, Flow> registered() {
-            flows.put(EntryKind.REGISTRY.at(), new Flow(Amount.ZERO, Amount.ZERO));
-            return flows;
+            return concern(EntryKind.REGISTRY.at());
         }
     }
 

@@ -19,7 +19,7 @@ import org.kindling.protocol.membership.MemberRole;
 public record InheritRule(PayloadV2.Inherit payload) implements PayloadRule {
     @Override
     public Feature feature() {
-        return Feature.FORKS;
+        return payload.part().books().equals(Inheritance.Books.NONE) ? Feature.FORKS : Feature.BOOKS;
     }
 
     @Override
@@ -36,6 +36,18 @@ public record InheritRule(PayloadV2.Inherit payload) implements PayloadRule {
             }
         }
         payload.part().keys().forEach(keys -> state.setKeys(keys.account(), keys.keys()));
+        Inheritance.Books books = payload.part().books();
+        for (Inheritance.Member member : books.removed()) {
+            if (!state.member(member.key()).isKnown()) {
+                state.setMember(member.key(), new MemberEntry(Optional.empty(), 1));
+            }
+        }
+        for (Payment debt : books.debts()) {
+            // The inherited balances contain the borrowed units, which are no supply.
+            state.addDebt(debt.to(), debt.amount().units());
+            stakes.burn(debt.amount());
+        }
+        books.entries().forEach(entry -> state.setNumber(entry.address(), entry.value()));
     }
 
     @Override

@@ -12,9 +12,10 @@ import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.KeyRecovery;
 
-/** Administrators give an account new signers, after the delay that its owner has chosen. */
+/** Administrators give an account new signers, after the delay that its owner has chosen; the treasury always has one. */
 public record RecoverKeysRule(PayloadV2.RecoverKeys payload) implements PayloadRule {
     @Override
     public Feature feature() {
@@ -24,13 +25,13 @@ public record RecoverKeysRule(PayloadV2.RecoverKeys payload) implements PayloadR
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
         KeyRecovery.Content content = payload.recovery().content();
-        KeyStatus status = state.keys(Address.of(content.account())).orElse(null);
-        if (!content.network().equals(context.spec().id())
-                || status == null
-                || status.keys().recoveryMillis() == 0) {
+        if (!content.network().equals(context.spec().id()) || state.recoveryMillis(content.account()) == 0) {
             return Optional.of(Fault.RECOVERY_NOT_CHOSEN);
         }
-        return status.sequence() == content.sequence()
+        long sequence = state.keys(Address.of(content.account()))
+                .map(KeyStatus::sequence)
+                .orElse(0L);
+        return sequence == content.sequence()
                 ? context.members().approvalFault(state, payload.recovery().approvals(), /* isCritical= */ true)
                 : Optional.of(Fault.KEYS_CHANGED_SINCE);
     }
@@ -39,10 +40,13 @@ public record RecoverKeysRule(PayloadV2.RecoverKeys payload) implements PayloadR
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         KeyRecovery.Content content = payload.recovery().content();
         Address account = Address.of(content.account());
-        AccountKeys present = state.keys(account).orElseThrow().keys();
+        AccountKeys present =
+                state.keys(account).map(KeyStatus::keys).orElse(new AccountKeys(Signers.of(content.account()), 0));
         // Makes the signers of an earlier recovery that is due the stored ones, and counts this change.
         state.setKeys(content.account(), present);
         state.startRecovery(
-                account, new KeyStatus.Pending(content.signers(), state.clockMillis() + present.recoveryMillis()));
+                account,
+                new KeyStatus.Pending(
+                        content.signers(), state.clockMillis() + state.recoveryMillis(content.account())));
     }
 }

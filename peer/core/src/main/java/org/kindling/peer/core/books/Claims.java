@@ -1,0 +1,91 @@
+package org.kindling.peer.core.books;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.state.ActiveRules;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/** Decides which periods of standing orders to collect. Peers with the same state sign the same transactions. */
+public final class Claims {
+    /** Further ones follow after the next block. */
+    private static final int AT_ONCE_MAX = 256;
+
+    private static final long DAY_MILLIS = 86_400_000;
+
+    private Claims() {}
+
+    /**
+     * The transactions that collect what is due and can be paid, the oldest arrears first. Nothing is taken that the
+     * waiting transactions of a payer need.
+     */
+    public static List<Transaction> due(PeerView view, List<Request> orders, long nowMillis) {
+        StateView state = view::account;
+        long clock = ActiveRules.clockAt(view.spec(), nowMillis);
+        List<Due> late = orders.stream()
+                .map(order -> new Due(order, state.progress(order)))
+                .filter(due -> due.progress().isCollectable() && due.periods(clock) > 0)
+                .sorted(Comparator.comparingLong(Due::sinceMillis))
+                .toList();
+        Map<PublicKey, Long> funds = new TreeMap<>();
+        List<Transaction> claims = new ArrayList<>();
+        for (Due due : late) {
+            Request order = due.order();
+            long left = funds.computeIfAbsent(order.payer(), payer -> state.funds(payer) - committed(view, order));
+            int periods =
+                    (int) Math.min(due.periods(clock), left / order.amount().units());
+            if (periods > 0 && claims.size() < AT_ONCE_MAX) {
+                funds.put(order.payer(), left - order.times(periods).units());
+                Transaction claim =
+                        signed(view, new Payload.Collect(order, due.progress().paid(), periods), clock);
+                if (view.waitingOf(claim.sender()).stream()
+                        .noneMatch(rival -> rival.body().nonce() == claim.body().nonce())) {
+                    claims.add(claim);
+                }
+            }
+        }
+        return claims;
+    }
+
+    private static long committed(PeerView view, Request order) {
+        return view.waitingOf(order.from()).stream()
+                .mapToLong(waiting -> waiting.cost().units())
+                .sum();
+    }
+
+    private static Transaction signed(PeerView view, Payload.Collect claim, long clock) {
+        KeyPair key = claim.order().collector();
+        return new TransactionBody(
+                        view.network(),
+                        view.spec().rulesId(),
+                        key.publicKey(),
+                        view.account(Address.of(key.publicKey())).nonce(),
+                        Amount.ZERO,
+                        Height.of((clock / DAY_MILLIS + 2) * DAY_MILLIS),
+                        claim)
+                .sign(key);
+    }
+
+    private record Due(Request order, Progress progress) {
+        int periods(long clock) {
+            return progress.arrears(order.schedule(), clock);
+        }
+
+        long sinceMillis() {
+            return order.schedule().beginMillis(progress.paid());
+        }
+    }
+}

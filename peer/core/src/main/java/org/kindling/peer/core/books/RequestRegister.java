@@ -1,0 +1,38 @@
+package org.kindling.peer.core.books;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Transaction;
+
+/** The requests of a chain. The state has only their ids, so they follow from its transactions, oldest first. */
+public final class RequestRegister {
+    private final Map<Hash, Entry> entries = new LinkedHashMap<>();
+
+    /**
+     * @param id that of the request
+     * @param transaction the first one that names it
+     * @param timeMillis of the block with that transaction
+     */
+    public record Entry(Hash id, Request request, Hash transaction, long timeMillis) {}
+
+    public void add(Block block) {
+        for (Transaction transaction : block.transactions()) {
+            for (Request request : Payloads.requests(transaction.body())) {
+                entries.computeIfAbsent(
+                        request.id(),
+                        id -> new Entry(
+                                id, request, transaction.id(), block.header().timeMillis()));
+            }
+        }
+    }
+
+    /** Oldest first. */
+    public List<Entry> entries() {
+        return List.copyOf(entries.values());
+    }
+}

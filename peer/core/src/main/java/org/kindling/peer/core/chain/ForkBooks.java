@@ -1,0 +1,84 @@
+package org.kindling.peer.core.chain;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredBooks;
+import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.peer.core.chain.entry.StoredSettings;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Inheritance;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Transaction;
+
+/** What the blocks of a network say about its books, and what a fork inherits of them. */
+final class ForkBooks {
+    private final Map<Address, Request> requests = new TreeMap<>();
+
+    /** Entries that a fork gets as they are. */
+    private final Set<Address> carried = new TreeSet<>(List.of(EntryKind.ANY_LIMIT.at(), EntryKind.REQUESTS.at()));
+
+    /** The entries of settings for which there was a vote. */
+    private final Set<Address> voted = new TreeSet<>();
+
+    void note(Transaction transaction) {
+        Payload payload = transaction.body().payload();
+        Payloads.requests(transaction.body()).forEach(request -> requests.put(StoredBooks.entry(request), request));
+        Payloads.booking(payload)
+                .flatMap(Payload.Booking::once)
+                .ifPresent(mark -> carried.add(EntryKind.BOOKED.at(transaction.sender(), mark)));
+    }
+
+    void note(Payload.Configure vote) {
+        Address entry = StoredSettings.entry(vote.setting(), vote.member());
+        voted.add(entry);
+        if (vote.setting() != Setting.TREASURY) {
+            carried.add(entry);
+        }
+    }
+
+    void note(Payload.Cosign act, PublicKey signer) {
+        act.answer().ifPresent(answer -> carried.add(StoredBooks.vote(answer.request(), signer)));
+    }
+
+    void note(Inheritance.Books inherited) {
+        inherited.entries().forEach(entry -> carried.add(entry.address()));
+    }
+
+    /** The entries of proposals, which end with the roles. */
+    Stream<Address> proposals(StateView state) {
+        return voted.stream().flatMap(entry -> StoredBytes.addresses(state, StoredSettings.proposalWords(entry)));
+    }
+
+    /** The requests that can still be paid. */
+    List<Request> alive(StateView state) {
+        return requests.values().stream()
+                .filter(request -> state.progress(request).isAlive())
+                .toList();
+    }
+
+    /** The treasury, settings, used marks, and the progress of all requests. A fork counts removals anew. */
+    List<Inheritance.Entry> entries(StateView state) {
+        Map<Address, Long> values = new TreeMap<>();
+        Stream.concat(carried.stream(), StoredBytes.addresses(state, EntryKind.TREASURY::at))
+                .forEach(entry -> values.put(entry, state.number(entry)));
+        requests.forEach((entry, request) -> {
+            Progress now = state.progress(request);
+            values.put(entry, new Progress(now.stage(), now.paid(), now.periods(), 0).stored());
+        });
+        return values.entrySet().stream()
+                .filter(entry -> entry.getValue() != 0)
+                .map(entry -> new Inheritance.Entry(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+}

@@ -1,0 +1,79 @@
+package org.kindling.peer.core.chain.entry;
+
+import java.util.Optional;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Setting;
+
+/** The treasury, credit and requests in the entries of the state. */
+public final class StoredBooks {
+    /** How long a recovery of the treasury takes unless its signers choose another delay: 14 days. */
+    static final long TREASURY_RECOVERY_MILLIS = 14 * 86_400_000L;
+
+    /** The words of an entry are numbered with one byte. */
+    private static final int REMOVALS_MAX = 254;
+
+    private static final Address FIRST_WORD_OF_TREASURY = EntryKind.TREASURY.at(1);
+
+    private StoredBooks() {}
+
+    static Optional<PublicKey> treasury(StateView state) {
+        return Optional.of(StoredBytes.read(state, EntryKind.TREASURY::at))
+                .filter(key -> key.size() > 0)
+                .map(PublicKey::new);
+    }
+
+    /** Rationale for the first test: it is asked for each transaction. */
+    static boolean isTreasury(StateView state, PublicKey key) {
+        return state.number(FIRST_WORD_OF_TREASURY) == key.bytes().longAt(0) >>> Short.SIZE
+                && treasury(state).equals(Optional.of(key));
+    }
+
+    static long limit(StateView state, PublicKey key) {
+        if (state.number(EntryKind.ANY_LIMIT.at()) == 0
+                || state.member(key).role().isEmpty()
+                || isTreasury(state, key)) {
+            return 0;
+        }
+        return state.setting(Setting.CREDIT_LIMIT, Optional.of(key))
+                .orElseGet(() ->
+                        state.setting(Setting.CREDIT_LIMIT, Optional.empty()).orElse(0));
+    }
+
+    /** Borrowed units are balances besides the supply, so there must be room for them below the largest amount. */
+    static long unusedCredit(StateView state, PublicKey key) {
+        long limit = limit(state, key);
+        if (limit == 0 || state.supply() == 0 || state.supply() > Amount.MAX_UNITS - Setting.DEBTS_MAX) {
+            return 0;
+        }
+        return Math.max(0, Math.min(limit - state.debt(Address.of(key)), Setting.DEBTS_MAX - state.debts()));
+    }
+
+    /** The entry with the progress of a request. */
+    public static Address entry(Request request) {
+        return EntryKind.REQUEST.at(request.from(), request.id());
+    }
+
+    /** The entry of the vote of a signer for a request. */
+    public static Address vote(Request request, PublicKey signer) {
+        return EntryKind.COSIGNED.at(request.from(), EntryKind.vote(request.id(), signer));
+    }
+
+    static Progress progress(StateView state, Request request) {
+        Progress stored = Progress.of(state.number(entry(request)));
+        long removedMillis = stored.stage() == Progress.Stage.AGREED
+                ? state.number(EntryKind.REMOVALS.at(request.from(), stored.removals() + 1))
+                : 0;
+        return removedMillis == 0 ? stored : stored.stopped(request.schedule(), removedMillis);
+    }
+
+    static void noteRemoval(StateEditor state, PublicKey member) {
+        int count = state.removals(member);
+        state.setNumber(EntryKind.REMOVALS.at(Address.of(member), count + 1), state.clockMillis());
+        state.setNumber(EntryKind.REMOVALS.at(Address.of(member), 0), Math.min(count + 1, REMOVALS_MAX));
+    }
+}

@@ -1,0 +1,90 @@
+package org.kindling.peer.core.chain.payload.books;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.peer.core.chain.entry.StateEditor;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.PayloadRule;
+import org.kindling.peer.core.chain.payload.RuleContext;
+import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+
+/** The payer pays, consents or declines; the payee withdraws; either one stops an order. */
+public record AnswerRule(Payload.Answer payload) implements PayloadRule {
+    @Override
+    public Feature feature() {
+        return Feature.BOOKS;
+    }
+
+    @Override
+    public Optional<Fault> fault(StateView state, RuleContext context) {
+        return fault(state, context.sender(), consents());
+    }
+
+    /**
+     * @param account the first key of the account that answers
+     * @param consents whether it accepts without paying at once, which needs no earlier request
+     */
+    Optional<Fault> fault(StateView state, PublicKey account, boolean consents) {
+        Request request = payload.request();
+        boolean isPayer = account.equals(request.payer());
+        boolean isPayee = Address.of(account).equals(request.payee());
+        boolean isParty = switch (payload.action()) {
+            case ACCEPT, DECLINE -> isPayer;
+            case WITHDRAW -> isPayee;
+            case STOP -> isPayer || isPayee;
+        };
+        if (!isParty) {
+            return Optional.of(Fault.NOT_A_PARTY);
+        }
+        if (consents && state.member(request.payer()).isRemoved() && !state.isTreasury(request.payer())) {
+            return Optional.of(Fault.NOT_A_MEMBER);
+        }
+        Progress progress = state.progress(request);
+        if (progress.equals(Progress.NONE)) {
+            return consents ? AskRule.newRequestFault(state, request) : Optional.of(Fault.UNKNOWN_REQUEST);
+        }
+        boolean isPossible = switch (payload.action()) {
+            case ACCEPT, DECLINE -> progress.stage() == Progress.Stage.OPEN;
+            case WITHDRAW -> progress.isAlive();
+            case STOP -> progress.stage() == Progress.Stage.AGREED;
+        };
+        return isPossible ? Optional.empty() : Optional.of(Fault.REQUEST_CLOSED);
+    }
+
+    private boolean consents() {
+        return payload.action() == Payload.Answer.Action.ACCEPT && !payload.pays();
+    }
+
+    @Override
+    public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        Request request = payload.request();
+        Progress before = state.progress(request);
+        if (consents()) {
+            state.agree(request);
+            return;
+        }
+        Progress after = switch (payload.action()) {
+            case ACCEPT -> before.paying(1);
+            case DECLINE -> before.ended(Progress.Stage.DECLINED);
+            case WITHDRAW -> before.ended(Progress.Stage.WITHDRAWN);
+            case STOP -> before.stopped(request.schedule(), state.clockMillis());
+        };
+        state.setProgress(request, after);
+    }
+
+    @Override
+    public List<Payment> payments() {
+        return payload.pays()
+                ? List.of(
+                        new Payment(payload.request().payee(), payload.request().amount()))
+                : List.of();
+    }
+}

@@ -1,0 +1,105 @@
+package org.kindling.peer.core.chain.payload.books;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.StateEditor;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredSettings;
+import org.kindling.peer.core.chain.payload.PayloadRule;
+import org.kindling.peer.core.chain.payload.RuleContext;
+import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Setting;
+
+/**
+ * Counts a vote for a setting. Rationale for votes in the state: administrators need not pass a text from one to the
+ * next, which is hard between phones.
+ */
+public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
+    @Override
+    public Feature feature() {
+        return isOfBooks() ? Feature.BOOKS : Feature.SETTINGS;
+    }
+
+    /** How many votes a setting needs; 0 if nobody can vote. */
+    public static int needed(NetworkSpec spec) {
+        return spec.membership().isOn()
+                ? spec.membership().adminsNeeded()
+                : spec.voting().operators().needed();
+    }
+
+    /** Whether the vote of this key counts. */
+    public static boolean decides(StateView state, NetworkSpec spec, PublicKey key) {
+        return spec.membership().isOn()
+                ? state.isAdmin(key)
+                : spec.voting().operators().keys().contains(key);
+    }
+
+    private boolean isOfBooks() {
+        return switch (payload.setting()) {
+            case TREASURY, CREDIT_LIMIT, PRIVATE_DEBTS -> true;
+            case STALL, BLOCK_SIZE -> false;
+        };
+    }
+
+    @Override
+    public Optional<Fault> fault(StateView state, RuleContext context) {
+        if (isOfBooks() && !context.spec().membership().isOn()) {
+            return Optional.of(Fault.MEMBERSHIP_UNKNOWN);
+        }
+        if (!decides(state, context.spec(), context.sender()) && !isAwaitedConsent(state, context.sender())) {
+            return Optional.of(Fault.APPROVALS_MISSING);
+        }
+        if (payload.member().filter(key -> state.member(key).role().isEmpty()).isPresent()) {
+            return Optional.of(Fault.NOT_A_MEMBER);
+        }
+        boolean hasTreasury = state.treasury().isPresent();
+        return switch (payload.setting()) {
+            case TREASURY -> hasTreasury ? Optional.of(Fault.TREASURY_NAMED) : Optional.empty();
+            case CREDIT_LIMIT -> hasTreasury ? Optional.empty() : Optional.of(Fault.NO_TREASURY);
+            case PRIVATE_DEBTS ->
+                context.spec().membership().isPrivate() ? Optional.empty() : Optional.of(Fault.NOT_PRIVATE);
+            case STALL, BLOCK_SIZE -> Optional.empty();
+        };
+    }
+
+    /** Rationale: administrators can recover the treasury, so they must not make any account one. */
+    private Optional<PublicKey> mustConsent() {
+        return payload.member().filter(key -> payload.setting() == Setting.TREASURY);
+    }
+
+    private boolean isAwaitedConsent(StateView state, PublicKey sender) {
+        List<PublicKey> voters = earlierVoters(state);
+        return mustConsent().equals(Optional.of(sender)) && !voters.isEmpty() && !voters.contains(sender);
+    }
+
+    /** A vote for another value replaces the proposal. */
+    private List<PublicKey> earlierVoters(StateView state) {
+        return state.proposal(payload.setting(), payload.member())
+                .filter(proposal -> proposal.value().equals(payload.value()))
+                .map(StoredSettings.Proposal::voters)
+                .orElse(List.of());
+    }
+
+    @Override
+    public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        NetworkSpec spec = context.spec();
+        List<PublicKey> voters = Stream.concat(earlierVoters(state).stream(), Stream.of(context.sender()))
+                .filter(key -> decides(state, spec, key) || mustConsent().equals(Optional.of(key)))
+                .distinct()
+                .toList();
+        List<PublicKey> counted =
+                voters.stream().filter(key -> decides(state, spec, key)).toList();
+        if (counted.size() >= needed(spec) && mustConsent().stream().allMatch(voters::contains)) {
+            state.choose(payload.setting(), payload.member(), payload.value());
+        } else {
+            List<PublicKey> latest = voters.subList(Math.max(0, voters.size() - needed(spec) - 1), voters.size());
+            state.propose(payload.setting(), payload.member(), new StoredSettings.Proposal(payload.value(), latest));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package org.kindling.peer.shell.api.route;
+
+import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.books.RequestsAnswer;
+import org.kindling.api.books.SettingAnswer;
+import org.kindling.peer.core.books.RequestRegister;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.answer.BooksAnswers;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.books.IndexedRequests;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Setting;
+
+/** The treasury, settings, requests and standing orders. */
+public final class BooksRoutes {
+    private static final int COUNT_MAX = 500;
+
+    private final PeerAccess peer;
+    private final IndexedRequests requests = new IndexedRequests();
+
+    public BooksRoutes(PeerAccess peer) {
+        this.peer = peer;
+    }
+
+    public Future<BooksAnswer> books() {
+        return peer.ask(BooksAnswers::books);
+    }
+
+    public Future<SettingAnswer> setting(RoutingContext context) {
+        List<String> names = Arrays.stream(Setting.values()).map(Slug::of).toList();
+        int position = names.indexOf(context.pathParam("name"));
+        if (position < 0) {
+            throw Parameters.bad("name", "the settings are " + String.join(", ", names));
+        }
+        Setting setting = Setting.values()[position];
+        Optional<PublicKey> member =
+                Parameters.hashes(context, "member", 1).stream().findFirst().map(key -> new PublicKey(key.bytes()));
+        if (member.isEmpty() && setting == Setting.TREASURY) {
+            throw Parameters.bad("member", "member is required: the key of an account; /v1/books names the treasury");
+        }
+        return peer.ask(view -> BooksAnswers.setting(view, setting, member));
+    }
+
+    /** Those in which the account of the query is payer or payee; without one, all. */
+    public Future<RequestsAnswer> requests(RoutingContext context) {
+        List<Address> account =
+                Parameters.addresses(context, "account", peer.spec().addressPrefix(), 1);
+        boolean isOnlyAlive = Parameters.flag(context, "alive");
+        List<Hash> before = Parameters.hashes(context, "before", 1);
+        int count = Parameters.count(context, COUNT_MAX);
+        return IndexAnswer.complete(peer, requests::in, (view, read) -> {
+            List<RequestRegister.Entry> all = read.value();
+            int end = before.isEmpty() ? all.size() : position(all, before.get(0));
+            StateView state = view::account;
+            List<RequestRegister.Entry> found = IntStream.range(0, end)
+                    .mapToObj(back -> all.get(end - 1 - back))
+                    .filter(entry -> account.isEmpty()
+                            || account.contains(entry.request().payee())
+                            || account.contains(entry.request().from()))
+                    .filter(entry ->
+                            !isOnlyAlive || state.progress(entry.request()).isAlive())
+                    .limit(count + 1L)
+                    .toList();
+            return new RequestsAnswer(
+                    found.stream()
+                            .limit(count)
+                            .map(entry -> BooksAnswers.request(view, entry, System.currentTimeMillis()))
+                            .toList(),
+                    found.size() > count && count > 0
+                            ? Optional.of(found.get(count - 1).id())
+                            : Optional.empty());
+        });
+    }
+
+    public Future<RequestAnswer> request(RoutingContext context) {
+        Hash id = Parameters.hash(context, "id", "the id of a request");
+        return IndexAnswer.complete(
+                peer,
+                requests::in,
+                (view, read) -> BooksAnswers.request(
+                        view, read.value().get(position(read.value(), id)), System.currentTimeMillis()));
+    }
+
+    private static int position(List<RequestRegister.Entry> all, Hash id) {
+        return IntStream.range(0, all.size())
+                .filter(index -> all.get(index).id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> ApiError.UNKNOWN_REQUEST.rejection(id.hex()));
+    }
+}

@@ -1,0 +1,29 @@
+package org.kindling.api.books;
+
+import java.util.Optional;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/**
+ * What a transaction of version 3 of the rules is for, besides its reference.
+ *
+ * @param corrects the transaction that it pays back
+ * @param request the id of the request that it pays or answers
+ */
+public record BookingSummary(
+        BookingKind kind, Optional<String> category, Optional<Hash> corrects, Optional<Hash> request) {
+    /** Empty unless the transaction is a booking, or about requests. */
+    public static Optional<BookingSummary> of(TransactionBody body) {
+        Payload payload = body.payload();
+        return payload.statedPurpose()
+                .map(purpose -> new BookingSummary(
+                        BookingKind.of(purpose.kind()),
+                        Optional.of(purpose.category()).filter(text -> !text.isEmpty()),
+                        Payloads.booking(payload).flatMap(Payload.Booking::corrects),
+                        Optional.of(Payloads.requests(body))
+                                .filter(requests -> requests.size() == 1)
+                                .map(requests -> requests.get(0).id())));
+    }
+}

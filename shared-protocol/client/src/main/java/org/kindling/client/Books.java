@@ -1,0 +1,130 @@
+package org.kindling.client;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.books.RequestsAnswer;
+import org.kindling.api.books.SettingAnswer;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
+
+/**
+ * A club's books: bookings, requests, standing orders and settings. They need version 3 of the rules.
+ *
+ * <p>Each method that sends makes one payload. For an account with several signers, give that to {@link
+ * KindlingClient#begin}.
+ */
+public final class Books {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int PAGE = 500;
+
+    private final KindlingClient client;
+    private final Duration retryTimeout;
+
+    Books(KindlingClient client, Duration retryTimeout) {
+        this.client = client;
+        this.retryTimeout = retryTimeout;
+    }
+
+    /** A {@link Request#serial} that others cannot guess. */
+    public static long newSerial() {
+        return RANDOM.nextLong() & Amount.MAX_UNITS;
+    }
+
+    /** The treasury, what is owed either way, and the settings. */
+    public BooksAnswer totals() throws IOException {
+        return read(PeerRoutes.BOOKS.at());
+    }
+
+    /** Pays with a kind and a category, such as a deposit from the treasury. */
+    public Receipt book(Wallet from, String to, long units, Purpose purpose) throws IOException {
+        return client.send(from, Payload.Booking.to(client.parse(to), Amount.of(units), purpose));
+    }
+
+    /** Asks for single payments, or for consent to standing orders. {@link Payload.Ask#split} divides a bill. */
+    public Receipt ask(Wallet payee, List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule)
+            throws IOException {
+        return client.send(payee, new Payload.Ask(shares, purpose, schedule, newSerial()));
+    }
+
+    /** Begins a standing order that nobody has asked for. */
+    public Receipt order(Wallet payer, String to, long units, Purpose purpose, Schedule schedule) throws IOException {
+        Check.argument(schedule.isRecurring(), "an order has periods; pay a single amount at once");
+        PublicKey firstKey = read(PeerRoutes.ACCOUNT.at(client.address(payer)))
+                .keys()
+                .map(AccountAnswer.Keys::firstKey)
+                .orElse(payer.publicKey());
+        Request order = new Request(firstKey, client.parse(to), Amount.of(units), purpose, schedule, newSerial());
+        return client.send(payer, new Payload.Answer(order, Payload.Answer.Action.ACCEPT));
+    }
+
+    /** Pays, declines, withdraws or stops the request with this id. */
+    public Receipt answer(Wallet wallet, Hash request, Payload.Answer.Action action) throws IOException {
+        try {
+            Request terms = request(request).terms();
+            if (!terms.id().equals(request)) {
+                throw new IOException("the peer has answered with another request; nothing was sent");
+            }
+            return client.send(wallet, new Payload.Answer(terms, action));
+        } catch (MalformedException e) {
+            throw new IOException("the peer has sent a damaged request; nothing was sent", e);
+        }
+    }
+
+    /** Votes as an administrator; {@link #setting} says whether further votes are needed. */
+    public Receipt configure(Wallet admin, Payload.Configure vote) throws IOException {
+        return client.send(admin, vote);
+    }
+
+    /** The present value of what a vote is about, and the votes for a new one. */
+    public SettingAnswer setting(Payload.Configure vote) throws IOException {
+        ApiRoute.Target<Void, SettingAnswer> target = PeerRoutes.SETTING.at(Slug.of(vote.setting()));
+        return read(vote.member().map(key -> target.with("member", key.hex())).orElse(target));
+    }
+
+    public RequestAnswer request(Hash id) throws IOException {
+        return read(PeerRoutes.REQUEST.at(id.hex()));
+    }
+
+    /**
+     * Requests and orders, newest first.
+     *
+     * @param account only those in which this address is payer or payee
+     * @param isOnlyAlive whether to leave out those of which nothing can be paid any more
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public List<RequestAnswer> requests(Optional<String> account, boolean isOnlyAlive) throws IOException {
+        ApiRoute.Target<Void, RequestsAnswer> all =
+                PeerRoutes.REQUESTS.at().with("alive", isOnlyAlive).with("count", PAGE);
+        ApiRoute.Target<Void, RequestsAnswer> first =
+                account.map(address -> all.with("account", address)).orElse(all);
+        RequestsAnswer page = read(first);
+        List<RequestAnswer> found = new ArrayList<>(page.requests());
+        while (page.next().isPresent()) {
+            page = read(first.with("before", page.next().get().hex()));
+            found.addAll(page.requests());
+        }
+        return found;
+    }
+
+    private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {
+        return new Retries(retryTimeout).read(() -> client.peer().call(target));
+    }
+}

@@ -1,0 +1,67 @@
+package org.kindling.protocol.ledger;
+
+import org.kindling.protocol.Check;
+import org.kindling.protocol.ExactNumber;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Domain;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+
+/**
+ * What one account is asked to pay another: once, or as a standing order.
+ *
+ * <p>The state has only its {@link Progress}, under its {@link #id}, and each transaction about it repeats it.
+ * Rationale: one entry then proves all of it, and histories follow from blocks alone.
+ *
+ * @param payer the first key of the account that pays
+ * @param amount for each period
+ * @param serial tells equal requests apart. A random one also keeps others from guessing the id
+ */
+public record Request(PublicKey payer, Address payee, Amount amount, Purpose purpose, Schedule schedule, long serial) {
+    private static final byte[] ID = {0};
+    private static final byte[] COLLECTOR = {(byte) 255};
+
+    public Request {
+        Check.argument(!amount.isZero(), "a request for zero units");
+        Check.argument(
+                amount.units() <= Amount.MAX_UNITS / schedule.periods(), "all periods together exceed %s", Amount.MAX);
+        ExactNumber.require(serial, "serial");
+    }
+
+    /**
+     * Decodes a request.
+     *
+     * @throws MalformedException if the bytes are not exactly one request
+     */
+    public static Request decode(byte[] bytes) throws MalformedException {
+        return BooksCodec.REQUEST.decode(bytes);
+    }
+
+    public byte[] encoded() {
+        return BooksCodec.toSchema(this).toByteArray();
+    }
+
+    public Hash id() {
+        return Hash.tagged(Domain.BOOKS, ID, encoded());
+    }
+
+    /** The address of the account that pays. */
+    public Address from() {
+        return Address.of(payer);
+    }
+
+    /** The amount of so many periods. */
+    public Amount times(int periods) {
+        return Amount.of(Math.multiplyExact(amount.units(), periods));
+    }
+
+    /**
+     * The sender of each {@link Payload.Collect}. Rationale: everyone knows this key, so all peers sign the same
+     * transaction, and its nonce admits one at a time.
+     */
+    public KeyPair collector() {
+        return KeyPair.fromSeed(
+                Hash.tagged(Domain.BOOKS, COLLECTOR, id().toArray()).bytes());
+    }
+}

@@ -36,10 +36,12 @@ final class JavaPageIT {
             import java.util.List;
             import java.util.Optional;
             import java.util.concurrent.CountDownLatch;
+            import org.kindling.api.books.*;
             import org.kindling.api.event.*;
             import org.kindling.api.ledger.*;
             import org.kindling.client.*;
             import org.kindling.client.wallet.*;
+            import org.kindling.protocol.ledger.*;
 
             public class Snippets {
                 public static void main(String[] args) throws Exception {
@@ -88,7 +90,8 @@ final class JavaPageIT {
 
             assertThat(java("Pay", data, bob)).matches("sent [0-9a-f]{64}\\Rfinal; \\d+ units are left\\R");
             assertThat(client.balance(bob)).isEqualTo(25);
-            assertThat(java("Snippets", data, bob)).contains("notarised in block", "Refund 17", "new block");
+            assertThat(java("Snippets", data, bob))
+                    .contains("notarised in block", "Refund 17", "new block", "Dinner is PAID");
             assertThat(client.balance(bob)).isEqualTo(50);
         }
     }

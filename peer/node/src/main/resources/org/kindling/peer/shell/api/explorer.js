@@ -63,7 +63,7 @@
     await loadWords();
     const [found, history] = await Promise.all([get('/v1/accounts/' + encodeURIComponent(address)), get('/v1/accounts/' + encodeURIComponent(address) + '/history?count=' + HISTORY_COUNT + (before ? '&before=' + before : ''))]);
     return {
-      title: 'Account', facts: [['Address', full(found.address)], ...words.names.has(found.address) ? [['Name', plain(named(found.address))]] : [], ['Balance', plain(money(found.balance))], ['Transactions sent', plain(found.nonce)]],
+      title: 'Account', facts: [['Address', full(found.address)], ...words.names.has(found.address) ? [['Name', plain(named(found.address))]] : [], ['Balance', plain(found.debt ? '−' + money(found.debt) : money(found.balance))], ['Transactions sent', plain(found.nonce)]],
       heads: ['Time', 'Transaction', 'With', 'Sent', 'Received', 'Reference'],
       items: history.lines.map(one => [[when(one.time), 'short'], one.kind === 'reward' ? ['block reward', 'short', '#block/' + one.block] : [short(one.id), 'short id', '#transaction/' + one.id],
         one.from ? [named(one.from), 'short id', '#account/' + one.from] : one.to ? [one.to.map(named).join(', '), 'long id', one.to.length === 1 ? '#account/' + one.to[0] : undefined] : [''],

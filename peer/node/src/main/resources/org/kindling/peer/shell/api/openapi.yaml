@@ -238,6 +238,47 @@ paths:
       responses:
         "200": {description: "The forecast", content: {application/json: {schema: {$ref: "#/components/schemas/Forecast"}}}}
         "400": {$ref: "#/components/responses/Problem"}
+  /v1/books:
+    get:
+      operationId: books
+      summary: "The treasury, what is owed either way, and the settings, in the newest block"
+      responses:
+        "200": {description: "Totals and settings", content: {application/json: {schema: {$ref: "#/components/schemas/Books"}}}}
+  /v1/settings/{name}:
+    get:
+      operationId: setting
+      summary: "A setting, and the votes for a new value"
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, enum: [treasury, credit-limit, private-debts, stall, block-size]}}
+        - {name: member, in: query, description: "the key of the member whose limit it is, or of a candidate for the treasury", schema: {$ref: "#/components/schemas/Hash"}}
+      responses:
+        "200": {description: "The setting", content: {application/json: {schema: {$ref: "#/components/schemas/Setting"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+  /v1/requests:
+    get:
+      operationId: requests
+      summary: "Requests and standing orders, newest first"
+      parameters:
+        - {name: account, in: query, description: "only those in which this address is payer or payee", schema: {type: string}}
+        - {name: alive, in: query, description: "only those of which something can still be paid", schema: {type: boolean, default: false}}
+        - {name: before, in: query, description: "the value of next in the previous page", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 20}}
+      responses:
+        "200": {description: "A page", content: {application/json: {schema: {$ref: "#/components/schemas/Requests"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/requests/{id}:
+    get:
+      operationId: request
+      summary: "One request or standing order"
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
+      responses:
+        "200": {description: "The request", content: {application/json: {schema: {$ref: "#/components/schemas/Request"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/mempool:
     get:
       operationId: mempool
@@ -449,7 +490,7 @@ components:
         height: {type: integer, minimum: 0}
         block: {$ref: "#/components/schemas/Hash"}
         time: {type: string, format: date-time}
-        kind: {type: string, enum: [payment, notarisation, inscription, stake, keys, administration]}
+        kind: {type: string, enum: [payment, notarisation, inscription, stake, keys, administration, request]}
         transaction: {$ref: "#/components/schemas/Transaction"}
       additionalProperties: false
     Notarisations:
@@ -854,6 +895,9 @@ components:
         awaited: {type: boolean, description: "present for a validator that does not count before its first sign of life"}
         noticeDue: {type: string, format: date-time, description: "of an administrator that has had notice: from when on others can remove it"}
         balance: {type: integer, minimum: 0}
+        debt: {type: integer, minimum: 0, description: "what it owes, while its balance is 0; otherwise absent"}
+        creditLimit: {type: integer, minimum: 0, description: "what it may owe; absent if that is nothing"}
+        treasury: {type: boolean, description: "present for the first key of the club's account"}
         machine: {type: boolean, description: "only in the list; present for the key of a computer or a spare key, which wallets do not offer as a payee"}
         namedIn: {type: string, pattern: "^[0-9a-f]{64}$", description: "the transaction that gave it its name"}
         freeBytes: {type: integer, minimum: 0, description: "what it may still write today without a fee; absent if there is no quota"}
@@ -1235,8 +1279,104 @@ components:
         renamed: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a new name: the member"}
         newName: {type: string}
         inherited: {$ref: "#/components/schemas/InheritedPart"}
+        booking: {$ref: "#/components/schemas/Booking"}
+        asks: {type: array, items: {$ref: "#/components/schemas/Asked"}}
+        answer: {type: string, description: "accept, decline, withdraw or stop, for the request in booking. Paying a single request has payments instead"}
+        collects: {$ref: "#/components/schemas/Collected"}
+        signsFor: {type: string, description: "the shared account for which the sender acts as one of its signers"}
+        act: {type: string, description: "of such a signer: ask, or an answer"}
+        requests: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "of such a signer: what it acts on"}
+        setting: {type: string, description: "of a vote for a setting, as in /v1/settings"}
+        member: {type: string, pattern: "^[0-9a-f]{64}$", description: "of such a vote: the treasury, or the member whose limit it is"}
+        value: {type: integer, minimum: 0, description: "of such a vote; absent for the default"}
         expiresAt: {type: string, format: date-time, description: "the expiry, if it is a time: from 10^12 on it counts Unix milliseconds"}
         signedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the keys that have signed, unless that is the first key of the account alone"}
+      additionalProperties: false
+    Asked:
+      type: object
+      description: "a request that a transaction opens; the sender is its payee"
+      required: [request, payer, amount]
+      properties: {request: {$ref: "#/components/schemas/Hash"}, payer: {type: string}, amount: {$ref: "#/components/schemas/Amount"}}
+      additionalProperties: false
+    Collected:
+      type: object
+      description: "due periods of an order, or a co-signed payment; the sender is neither payer nor payee"
+      required: [from, to, amount, periods]
+      properties: {from: {type: string}, to: {type: string}, amount: {$ref: "#/components/schemas/Amount"}, date: {type: string, description: "the first day of the first of these periods"}, periods: {type: integer, minimum: 1}}
+      additionalProperties: false
+    Booking:
+      type: object
+      description: "of bookings and of transactions about requests"
+      required: [kind]
+      properties:
+        kind: {type: string, enum: [payment, deposit, withdrawal, dues, expense, correction, write-off]}
+        category: {type: string}
+        corrects: {type: string, pattern: "^[0-9a-f]{64}$", description: "the transaction that it pays back"}
+        request: {type: string, pattern: "^[0-9a-f]{64}$", description: "the request that it pays or answers"}
+      additionalProperties: false
+    Books:
+      type: object
+      required: [available, creditLimit, privateDebts, stallMillis, blockBytes]
+      properties:
+        available: {type: boolean, description: "false before version 3 of the rules"}
+        treasury:
+          type: object
+          required: [address, key, owedToMembers, owedByMembers, circulating, recoveryMillis]
+          properties:
+            address: {type: string}
+            key: {type: string, pattern: "^[0-9a-f]{64}$", description: "the first key of its account"}
+            owedToMembers: {type: integer, minimum: 0, description: "the sum of all other balances"}
+            owedByMembers: {type: integer, minimum: 0, description: "the sum of all debts"}
+            circulating: {type: integer, description: "the first less the second"}
+            recoveryMillis: {type: integer, minimum: 0, description: "how long administrators need to give it new signers"}
+          additionalProperties: false
+        creditLimit: {type: integer, minimum: 0, description: "what a member without a limit of its own may owe"}
+        privateDebts: {type: boolean, description: "whether a member's phone reads only its own account"}
+        stallMillis: {type: integer, minimum: 0, description: "for how long nothing must have become final before validators can be excluded; 0 for the default"}
+        blockBytes: {type: integer, minimum: 0, description: "the most bytes of transactions in a block"}
+      additionalProperties: false
+    Setting:
+      type: object
+      required: [needed]
+      properties:
+        value: {type: integer, minimum: 0, description: "absent for the default"}
+        needed: {type: integer, minimum: 0, description: "how many administrators, or arbiters in a network without members, must vote for a new value"}
+        proposal:
+          type: object
+          description: "a value for which too few have voted so far"
+          required: [voters]
+          properties: {value: {type: integer, minimum: 0, description: "absent for the default"}, voters: {type: array, items: {$ref: "#/components/schemas/Hash"}}}
+          additionalProperties: false
+      additionalProperties: false
+    Requests:
+      type: object
+      required: [requests]
+      properties:
+        requests: {type: array, items: {$ref: "#/components/schemas/Request"}}
+        next: {type: string, pattern: "^[0-9a-f]{64}$", description: "for before; absent on the last page"}
+      additionalProperties: false
+    Request:
+      type: object
+      required: [id, state, payer, payee, amount, kind, months, periods, paid, arrears, made, transaction, termsHex]
+      properties:
+        id: {$ref: "#/components/schemas/Hash"}
+        state: {type: string, enum: [open, overdue, active, stopped, paid, declined, withdrawn]}
+        payer: {type: string}
+        payee: {type: string}
+        amount: {type: integer, minimum: 0, description: "for each period"}
+        kind: {type: string, enum: [payment, deposit, withdrawal, dues, expense, correction, write-off]}
+        category: {type: string}
+        reference: {type: string}
+        date: {type: string, description: "as 2027-01-31: the first day of an order, or the last day for a single payment"}
+        months: {type: integer, minimum: 0, description: "the length of a period; 0 for a single payment"}
+        periods: {type: integer, minimum: 0, description: "how many are to be paid at most; fewer than at first once it has ended"}
+        paid: {type: integer, minimum: 0, description: "how many periods are paid"}
+        arrears: {type: integer, minimum: 0, description: "the units that are due and not paid; also of an order to which the payer has not consented yet"}
+        nextDate: {type: string, description: "the first day of the first period that is not paid"}
+        cosigned: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "while it waits: the signers of the payer that have voted for it"}
+        made: {$ref: "#/components/schemas/Time"}
+        transaction: {type: string, pattern: "^[0-9a-f]{64}$", description: "the one that made it"}
+        termsHex: {type: string, description: "its encoding, whose hash is the id; an answer to it needs that"}
       additionalProperties: false
     NewKeys:
       type: object
@@ -1315,6 +1455,16 @@ components:
         renamed: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a new name: the member"}
         newName: {type: string}
         inherited: {$ref: "#/components/schemas/InheritedPart"}
+        booking: {$ref: "#/components/schemas/Booking"}
+        asks: {type: array, items: {$ref: "#/components/schemas/Asked"}}
+        answer: {type: string, description: "accept, decline, withdraw or stop, for the request in booking. Paying a single request has payments instead"}
+        collects: {$ref: "#/components/schemas/Collected"}
+        signsFor: {type: string, description: "the shared account for which the sender acts as one of its signers"}
+        act: {type: string, description: "of such a signer: ask, or an answer"}
+        requests: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "of such a signer: what it acts on"}
+        setting: {type: string, description: "of a vote for a setting, as in /v1/settings"}
+        member: {type: string, pattern: "^[0-9a-f]{64}$", description: "of such a vote: the treasury, or the member whose limit it is"}
+        value: {type: integer, minimum: 0, description: "of such a vote; absent for the default"}
         expiresAt: {type: string, format: date-time, description: "the expiry, if it is a time: from 10^12 on it counts Unix milliseconds"}
         signedBy: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the keys that have signed, unless that is the first key of the account alone"}
         status: {type: string, enum: [pending, available, justified, final, conflict, dropped], description: "pending: not in a block yet; available to conflict: status of its block"}
@@ -1355,6 +1505,7 @@ components:
         balance: {$ref: "#/components/schemas/Amount"}
         nonce: {type: integer, minimum: 0, description: "nonce of the next transaction, ignoring the mempool"}
         nextNonce: {type: integer, minimum: 0, description: "nonce of the next transaction after the pending ones up to the first gap"}
+        debt: {type: integer, minimum: 0, description: "what it owes, while its balance is 0; otherwise absent"}
         keys:
           type: object
           description: "absent if the account has never changed them"
@@ -1402,6 +1553,7 @@ components:
               reference: {type: string, maxLength: 140, description: "what the payment is for, as its sender says; also of the transaction that stores it"}
               payment: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a transaction that stores a reference: the payment it belongs to"}
               cursor: {type: string, description: "position in the chain, for before"}
+              booking: {$ref: "#/components/schemas/Booking"}
             additionalProperties: false
       additionalProperties: false
     Stake:

@@ -163,7 +163,7 @@ public final class PeerRoutes {
 
     /** Server-sent events of final transactions, which continue after a cursor. */
     public static final ApiRoute<Void, FinalEvent> FINAL_EVENTS = get(
-                    "/v1/events/final", FinalEvent.class, "address", "kind", "after")
+                    "/v1/events/final", FinalEvent.class, "address", "kind", "after", "with")
             .answering("text/event-stream");
 
     /** An encoded {@link org.kindling.protocol.proof.LedgerProof}. */

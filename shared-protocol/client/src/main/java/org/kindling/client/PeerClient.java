@@ -84,7 +84,7 @@ public final class PeerClient extends RouteClient {
     /** Calls {@link PeerRoutes#PROOF}; asks for evidence and tells the time, unless the peer is too old for that. */
     public byte[] proof(ApiRoute.Target<Void, byte[]> target) throws IOException {
         try {
-            return call(target.with("with", "evidence").with("time", System.currentTimeMillis()));
+            return call(target.with("with", "evidence,books").with("time", System.currentTimeMillis()));
         } catch (ProblemException refused) {
             if (refused.status() != 400) {
                 throw refused;

@@ -13,6 +13,7 @@ import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.EventReader;
+import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.proof.LedgerProof;
@@ -50,7 +51,7 @@ public final class FinalWatch {
     /** Reads from one peer until the batches want no more. After a failure the next call continues, at any peer. */
     public void read(PeerClient peer, Batches batches) throws IOException {
         List<FinalEvent> batch = new ArrayList<>();
-        try (EventReader<FinalEvent> stream = peer.stream(target())) {
+        try (EventReader<FinalEvent> stream = open(peer)) {
             while (!Thread.currentThread().isInterrupted()) {
                 Optional<FinalEvent> event = stream.poll();
                 boolean isPosition =
@@ -71,6 +72,18 @@ public final class FinalWatch {
             }
         }
         throw new InterruptedIOException("interrupted while waiting for final transactions");
+    }
+
+    /** A peer of an earlier release refuses the parameter. */
+    private EventReader<FinalEvent> open(PeerClient peer) throws IOException {
+        try {
+            return peer.stream(target().with("with", "books"));
+        } catch (ProblemException refused) {
+            if (refused.status() != 400) {
+                throw refused;
+            }
+            return peer.stream(target());
+        }
     }
 
     private Cursor end(List<FinalEvent> batch) throws IOException {

@@ -379,6 +379,7 @@ paths:
         - {name: address, in: query, description: "Only transactions of these addresses, at most 16, separated by commas", schema: {type: string}}
         - {name: kind, in: query, description: "Only these kinds, separated by commas", schema: {type: string}}
         - {name: after, in: query, description: "The id of an event, or a height; by default the last final block", schema: {type: string}}
+        - {name: with, in: query, description: "`books` adds the transactions of version 3 of the rules; clients of e06d6fb cannot prove them", schema: {type: string}}
       responses:
         "200": {description: "id: the cursor; event: transaction, or position after each batch; data: the schema FinalEvent", content: {text/event-stream: {schema: {type: string}}}}
         "400": {$ref: "#/components/responses/Problem"}
@@ -393,7 +394,7 @@ paths:
         - {name: transactions, in: query, description: "At most 32 ids, separated by commas; those that are not final are left out", schema: {type: string}}
         - {name: since, in: query, description: "The slot of the client's trust; by default 0", schema: {type: integer, minimum: 0}}
         - {name: electorate, in: query, description: "The root of the electorate that the client trusts; without it the proof has the charter", schema: {type: string}}
-        - {name: with, in: query, description: "`evidence` adds what proves an exclusion of validators; clients of e06d6fb cannot read it", schema: {type: string}}
+        - {name: with, in: query, description: "Separated by commas: `evidence` adds what proves an exclusion of validators, `books` the transactions of version 3 of the rules; clients of e06d6fb can read neither", schema: {type: string}}
         - {name: time, in: query, description: "The client's clock in Unix milliseconds; at the public listener it confirms the time to a validator that was off", schema: {type: integer, minimum: 0}}
       responses:
         "200": {description: "ProofMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}

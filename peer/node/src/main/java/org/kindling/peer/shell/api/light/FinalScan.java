@@ -22,7 +22,7 @@ import org.kindling.protocol.ledger.Transaction;
  * @param addresses empty for all
  * @param kinds empty for all
  */
-record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Kind> kinds) {
+record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Kind> kinds, KnownPayloads known) {
     /** Both bound the time for which one client occupies the index. */
     private static final int BLOCKS_MAX = 64;
 
@@ -82,6 +82,7 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
     private boolean selects(Transaction transaction) {
         return (kinds.isEmpty()
                         || kinds.contains(FinalEvent.Kind.of(transaction.body().payload())))
+                && known.include(transaction)
                 && concerns(HistoryLines.addresses(transaction));
     }
 

@@ -101,7 +101,8 @@ public final class FinalStreams {
                 Set.copyOf(Parameters.addresses(context, "address", peer.spec().addressPrefix(), ADDRESSES_MAX)),
                 Parameters.words(context, "kind").stream()
                         .map(FinalStreams::kind)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                KnownPayloads.of(context));
         Optional<Cursor> after = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                 .or(() -> Optional.ofNullable(context.queryParams().get("after")))
                 .map(text -> Cursor.parse(text)

@@ -37,7 +37,7 @@ public final class ProofRoutes {
         this.charter = Charter.of(peer.spec());
     }
 
-    /** Transactions that are not final here are left out. */
+    /** Transactions that are not final here, or that the client cannot decode, are left out. */
     public Future<byte[]> proof(RoutingContext context) {
         List<Address> accounts =
                 Parameters.addresses(context, "accounts", charter.rules().addressPrefix(), LedgerProof.ACCOUNTS_MAX);
@@ -48,12 +48,14 @@ public final class ProofRoutes {
                         .orElse(Slot.GENESIS),
                 Parameters.hashes(context, "electorate", 1).stream().findFirst(),
                 Parameters.words(context, "with").contains("evidence"));
+        KnownPayloads known = KnownPayloads.of(context);
         return peer.ask(view -> view.prove(accounts).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
-                .compose(state -> completed(state, request, transactions))
+                .compose(state -> completed(state, request, transactions, known))
                 .map(ProofCodec::encode);
     }
 
-    private Future<LedgerProof> completed(LedgerProof state, ProofRequest request, List<Hash> transactions) {
+    private Future<LedgerProof> completed(
+            LedgerProof state, ProofRequest request, List<Hash> transactions, KnownPayloads known) {
         Optional<Charter> sent =
                 Optional.of(charter).filter(any -> request.electorate().isEmpty());
         LedgerProof bare = state.with(sent, List.of(), List.of());
@@ -73,7 +75,7 @@ public final class ProofRoutes {
                                         changed.map(finality -> StepSelection.of(
                                                         charter, request, index.steps(request.since()), finality))
                                                 .orElse(List.of()),
-                                        inclusions(index, transactions, last.height()))))
+                                        inclusions(index, transactions, known, last.height()))))
                 .compose(answer -> answer.value()
                         .or(() -> Optional.of(bare).filter(any -> opensLink))
                         .map(Future::succeededFuture)
@@ -82,10 +84,13 @@ public final class ProofRoutes {
                         })));
     }
 
-    private static List<Inclusion> inclusions(Index index, List<Hash> ids, Height last) {
+    private static List<Inclusion> inclusions(Index index, List<Hash> ids, KnownPayloads known, Height last) {
         return ids.stream()
-                .flatMap(id ->
-                        index.transaction(id).flatMap(location -> index.inclusion(location.position(), last)).stream())
+                .flatMap(id -> index
+                        .transaction(id)
+                        .filter(location -> known.include(location.transaction()))
+                        .flatMap(location -> index.inclusion(location.position(), last))
+                        .stream())
                 .toList();
     }
 

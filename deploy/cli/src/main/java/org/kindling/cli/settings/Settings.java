@@ -76,6 +76,7 @@ public final class Settings implements IDefaultValueProvider {
             "--without",
             "--save",
             "--kind",
+            "--category",
             "--since",
             "--until",
             "--remember",

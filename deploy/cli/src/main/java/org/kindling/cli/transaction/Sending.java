@@ -6,18 +6,23 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Optional;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Memberships;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSender;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
 
 /** Submits signed transactions for a command. */
 public final class Sending {
@@ -69,5 +74,31 @@ public final class Sending {
     /** The peer's refusal, if that is what has failed. */
     public static Optional<ProblemException> refusal(CommandFailed failure) {
         return failure.getCause() instanceof ProblemException refused ? Optional.of(refused) : Optional.empty();
+    }
+
+    /** Adds what the account has and may owe to a refusal for too little money; returns any other as it is. */
+    public static CommandFailed withFunds(CommandFailed failure, PublicKey payer, PeerOption peer) {
+        if (refusal(failure)
+                .filter(refused -> refused.is(Fault.BALANCE_TOO_LOW))
+                .isEmpty()) {
+            return failure;
+        }
+        NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
+        long balance = peer.query(client -> client.account(Address.of(payer))).net();
+        long limit = Memberships.hasMembers(network)
+                ? peer.answer(PeerRoutes.MEMBER.at(payer.hex()))
+                        .value()
+                        .creditLimit()
+                        .orElse(0L)
+                : 0;
+        Unit unit = network.amounts();
+        return new CommandFailed(
+                failure.exitCode(),
+                failure.getMessage() + ": the wallet has "
+                        + (unit.equals(Unit.PLAIN) ? balance + " units" : unit.text(balance))
+                        + ", minus those spent by its waiting transactions"
+                        + (limit > 0 || balance < 0 ? ", and its credit limit is " + unit.text(limit) : "")
+                        + "; nothing was sent",
+                failure);
     }
 }

@@ -17,9 +17,7 @@ import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
-import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Address;
 import picocli.CommandLine.Mixin;
 
 /** Submits a signed transaction to a running peer and, with {@code --wait}, waits for its status. */
@@ -95,22 +93,8 @@ final class Submission {
         try {
             return Sending.send(payload, peer);
         } catch (CommandFailed e) {
-            throw withBalance(e, payload.transaction().sender());
+            throw Sending.withFunds(e, payload.transaction().body().sender(), peer);
         }
-    }
-
-    private CommandFailed withBalance(CommandFailed failure, Address sender) {
-        if (Sending.refusal(failure)
-                .filter(refused -> refused.is(Fault.BALANCE_TOO_LOW))
-                .isEmpty()) {
-            return failure;
-        }
-        return new CommandFailed(
-                failure.exitCode(),
-                failure.getMessage() + ": the wallet has "
-                        + peer.query(client -> client.account(sender)).balance()
-                        + " units, minus those spent by its waiting transactions; nothing was sent",
-                failure);
     }
 
     /**

@@ -1,0 +1,158 @@
+package org.kindling.cli.transaction;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.client.Books;
+import org.kindling.client.SignedPayload;
+import org.kindling.client.wallet.NodeKey;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * A wallet that acts for an account: as its first key, as a later signer, or as one of several.
+ *
+ * @param file of the wallet, or the data directory of a peer
+ * @param account its first key
+ */
+public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) {
+    /** Fails unless the wallet signs for this account. */
+    public static Actor of(Club club, Path file, KeyPair key, PublicKey account) {
+        Signers signers = club.signers(account);
+        if (!signers.keys().contains(key.publicKey())) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "'" + file + "' does not sign for " + club.name(account) + "; nothing was signed; its"
+                                    + " signers are shown by: kindling wallet keys " + club.address(account))
+                    .because(Fault.WRONG_SIGNERS.slug());
+        }
+        return new Actor(file, key, account, signers);
+    }
+
+    /** Fails without a treasury, and unless the wallet signs for it. */
+    public static Actor ofTreasury(Club club, Path file, KeyPair key) {
+        return of(club, file, key, club.treasury().key());
+    }
+
+    /** Whether other signers must agree to a payment. */
+    public boolean isShared() {
+        return signers.needed() > 1;
+    }
+
+    /**
+     * What this wallet sends for an act, each as a transaction. Where debts are private, each recipient gets a
+     * transaction of its own. One of several signers sends votes instead: a booking becomes a request for each
+     * recipient, which is the same for all signers if the booking has a mark. Other acts stay as they are.
+     */
+    public List<Payload> payloads(Payload act, Club club) {
+        boolean isApart = club.totals().privateDebts();
+        return switch (PayloadKind.of(act)) {
+            case BOOKING -> booking((Payload.Booking) act, isApart);
+            case ASK -> ask((Payload.Ask) act, isApart);
+            case ANSWER -> List.of(cosigned(act));
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    STAKE,
+                    UNSTAKE,
+                    WITHDRAWAL,
+                    EXCLUSION,
+                    JOIN,
+                    CHANGE_MEMBER,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    READY,
+                    RENEW_SECRET,
+                    RENAME,
+                    INHERIT,
+                    COLLECT,
+                    CONFIGURE,
+                    COSIGN -> List.of(act);
+        };
+    }
+
+    /** The request by which one of several signers proposes a payment of a booking. */
+    public Request proposal(Payload.Booking booking, Payment payment) {
+        long serial = booking.once()
+                .map(mark -> ByteBuffer.wrap(mark.toArray()).getLong() & Amount.MAX_UNITS)
+                .orElseGet(Books::newSerial);
+        return new Request(account, payment.to(), payment.amount(), booking.purpose(), Schedule.ONCE, serial);
+    }
+
+    private List<Payload> booking(Payload.Booking booking, boolean isApart) {
+        if (isShared()) {
+            return booking.payments().stream()
+                    .map(payment ->
+                            cosigned(new Payload.Answer(proposal(booking, payment), Payload.Answer.Action.ACCEPT)))
+                    .toList();
+        }
+        // A mark holds for one transaction, so its maker sends one for each recipient.
+        if (!isApart || booking.once().isPresent()) {
+            return List.of(booking);
+        }
+        return booking.payments().stream()
+                .<Payload>map(payment ->
+                        new Payload.Booking(List.of(payment), booking.purpose(), booking.corrects(), booking.once()))
+                .toList();
+    }
+
+    private List<Payload> ask(Payload.Ask ask, boolean isApart) {
+        return isApart
+                ? ask.shares().stream()
+                        .map(share ->
+                                cosigned(new Payload.Ask(List.of(share), ask.purpose(), ask.schedule(), ask.serial())))
+                        .toList()
+                : List.of(cosigned(ask));
+    }
+
+    private Payload cosigned(Payload act) {
+        return isShared() ? new Payload.Cosign(account, act) : act;
+    }
+
+    /** Signs and submits one of the {@link #payloads}, while no other command signs with this wallet. */
+    public Sent send(Payload payload, FeeOption price, PeerOption peer) {
+        Wallet wallet = payload.isFree() ? Wallet.of(key) : Wallet.of(key).signingFor(Address.of(account));
+        return WalletFile.exclusively(NodeKey.file(file), () -> {
+            Transaction signed =
+                    peer.query(client -> price.terms().sign(price.next(client, client.network(), wallet), payload));
+            try {
+                Hash id = Sending.send(new SignedPayload(signed, Optional.empty()), peer)
+                        .id();
+                return new Sent(
+                        id,
+                        Payloads.requests(signed.body()).stream()
+                                .map(Request::id)
+                                .toList());
+            } catch (CommandFailed e) {
+                throw Sending.withFunds(e, account, peer);
+            }
+        });
+    }
+
+    /** A submitted transaction, with the requests that it opens or answers. */
+    public record Sent(Hash id, List<Hash> requests) {}
+
+    /** Without the secret key. */
+    @Override
+    public String toString() {
+        return "Actor[" + key.publicKey() + " for " + account + "]";
+    }
+}

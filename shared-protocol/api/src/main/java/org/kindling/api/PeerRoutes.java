@@ -8,6 +8,7 @@ import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
+import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.chain.BlocksAnswer;
 import org.kindling.api.chain.BranchesAnswer;
 import org.kindling.api.chain.CertificateAnswer;
@@ -106,6 +107,19 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, RequestsAnswer> REQUESTS =
             get("/v1/requests", RequestsAnswer.class, "account", "alive", "before", "count");
     public static final ApiRoute<Void, RequestAnswer> REQUEST = get("/v1/requests/{id}", RequestAnswer.class);
+
+    public static final ApiRoute<Void, StatementAnswer> STATEMENT =
+            get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone");
+
+    /** In UTF-16 with tabs, which spreadsheets of every locale split into columns. */
+    public static final ApiRoute<Void, byte[]> STATEMENT_CSV = get(
+                    "/v1/statement/csv", byte[].class, "account", "since", "until", "zone", "decimal")
+            .answering("text/csv");
+
+    /** For hledger, in UTF-8. */
+    public static final ApiRoute<Void, byte[]> STATEMENT_JOURNAL = get(
+                    "/v1/statement/journal", byte[].class, "account", "since", "until", "zone")
+            .answering("text/plain");
 
     public static final ApiRoute<Void, PeersAnswer> PEERS = get("/v1/peers", PeersAnswer.class);
 

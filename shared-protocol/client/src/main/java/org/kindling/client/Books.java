@@ -12,6 +12,8 @@ import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
+import org.kindling.api.books.StatementAnswer;
+import org.kindling.api.books.StatementQuery;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
@@ -122,6 +124,11 @@ public final class Books {
             found.addAll(page.requests());
         }
         return found;
+    }
+
+    /** The final transactions of an account or of the whole club in a period; under every version of the rules. */
+    public StatementAnswer statement(StatementQuery query) throws IOException {
+        return read(query.at(PeerRoutes.STATEMENT));
     }
 
     private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {

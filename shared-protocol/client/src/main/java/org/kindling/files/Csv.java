@@ -1,5 +1,6 @@
 package org.kindling.files;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -7,7 +8,7 @@ import org.kindling.protocol.Printable;
 
 /** Comma-separated values (RFC 4180) for spreadsheets. */
 public final class Csv {
-    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+([.][0-9]+)?");
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+([.,][0-9]+)?");
     private static final Pattern FORMULA = Pattern.compile("^\\h*[=+\\-@＝＋－＠]");
 
     /** Spreadsheets in many languages split at semicolons. */
@@ -16,7 +17,22 @@ public final class Csv {
     private Csv() {}
 
     public static String row(List<String> cells) {
-        return cells.stream().map(Csv::cell).collect(Collectors.joining(","));
+        return row(cells, ",");
+    }
+
+    private static String row(List<String> cells, String separator) {
+        return cells.stream().map(Csv::cell).collect(Collectors.joining(separator));
+    }
+
+    /**
+     * A file in UTF-16LE with a byte order mark and tabs. Rationale: Excel splits all other files at the list separator
+     * of its locale, and a line {@code sep=} makes it ignore the mark of UTF-8.
+     */
+    public static byte[] forSpreadsheets(List<List<String>> rows) {
+        return rows.stream()
+                .map(cells -> row(cells, "\t") + "\r\n")
+                .collect(Collectors.joining("", "\uFEFF", ""))
+                .getBytes(StandardCharsets.UTF_16LE);
     }
 
     /**

@@ -42,6 +42,7 @@ import org.kindling.peer.shell.api.route.Readiness;
 import org.kindling.peer.shell.api.route.Stakes;
 import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.route.WriteHandlers;
+import org.kindling.peer.shell.api.statement.StatementRoutes;
 import org.kindling.protocol.identity.CapsuleFile;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IpAddress;
@@ -90,6 +91,7 @@ final class Routes {
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
+        statements(new StatementRoutes(peer));
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
         changes(changes, new BanRoutes(peer));
@@ -185,6 +187,12 @@ final class Routes {
         serve(PeerRoutes.SETTING, books::setting);
         serve(PeerRoutes.REQUESTS, books::requests);
         serve(PeerRoutes.REQUEST, books::request);
+    }
+
+    private void statements(StatementRoutes statements) {
+        serve(PeerRoutes.STATEMENT, statements::statement);
+        serve(PeerRoutes.STATEMENT_CSV, statements::csv);
+        serve(PeerRoutes.STATEMENT_JOURNAL, statements::journal);
     }
 
     private void capsules(CapsuleMint mint) {

@@ -410,6 +410,49 @@ paths:
         "200": {description: "Notarisations", content: {application/json: {schema: {$ref: "#/components/schemas/Notarisations"}}}}
         "400": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/statement:
+    get:
+      operationId: statement
+      summary: "The final transactions of a period, with opening and closing balance"
+      parameters:
+        - {$ref: "#/components/parameters/StatementAccount"}
+        - {$ref: "#/components/parameters/StatementSince"}
+        - {$ref: "#/components/parameters/StatementUntil"}
+        - {$ref: "#/components/parameters/StatementZone"}
+      responses:
+        "200": {description: "The statement", content: {application/json: {schema: {$ref: "#/components/schemas/Statement"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/statement/csv:
+    get:
+      operationId: statementCsv
+      summary: "The statement for a spreadsheet"
+      parameters:
+        - {$ref: "#/components/parameters/StatementAccount"}
+        - {$ref: "#/components/parameters/StatementSince"}
+        - {$ref: "#/components/parameters/StatementUntil"}
+        - {$ref: "#/components/parameters/StatementZone"}
+        - {name: decimal, in: query, description: "the decimal mark of the spreadsheet", schema: {type: string, enum: [point, comma], default: point}}
+      responses:
+        "200": {description: "UTF-16LE with a byte order mark and tabs", content: {text/csv: {schema: {type: string, format: binary}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/statement/journal:
+    get:
+      operationId: statementJournal
+      summary: "The statement for hledger"
+      parameters:
+        - {$ref: "#/components/parameters/StatementAccount"}
+        - {$ref: "#/components/parameters/StatementSince"}
+        - {$ref: "#/components/parameters/StatementUntil"}
+        - {$ref: "#/components/parameters/StatementZone"}
+      responses:
+        "200": {description: "A journal in UTF-8", content: {text/plain: {schema: {type: string}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/wallets:
     get:
       operationId: wallets
@@ -442,6 +485,10 @@ components:
   parameters:
     Partial: {name: partial, in: query, description: "while blocks below a snapshot are missing, answer without what stands in them instead of history-missing", schema: {type: boolean, default: false}}
     Address: {name: address, in: path, required: true, description: "bech32m with the network's prefix", schema: {type: string}}
+    StatementAccount: {name: account, in: query, description: "an address; the whole club if absent", schema: {type: string}}
+    StatementSince: {name: since, in: query, description: "the first day; that of genesis if absent", schema: {type: string, format: date}}
+    StatementUntil: {name: until, in: query, description: "the last day; today if absent", schema: {type: string, format: date}}
+    StatementZone: {name: zone, in: query, description: "the time zone of all dates, such as Europe/Berlin", schema: {type: string, default: UTC}}
     Count: {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
   responses:
     Problem: {description: "RFC 9457", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
@@ -499,6 +546,73 @@ components:
       required: [document, transactions]
       properties: {document: {$ref: "#/components/schemas/Hash"}, transactions: {type: array, items: {$ref: "#/components/schemas/Standing"}}}
       additionalProperties: false
+    Statement:
+      type: object
+      required: [network, scope, symbol, decimals, since, until, zone, opening, closing, rows, sums, months, members]
+      properties:
+        network: {type: string}
+        scope: {type: string, enum: [account, treasury, club]}
+        account: {$ref: "#/components/schemas/Party"}
+        treasury: {type: string, description: "its address"}
+        symbol: {type: string}
+        decimals: {type: integer}
+        since: {type: string, format: date}
+        until: {type: string, format: date}
+        zone: {type: string}
+        asOf: {type: string, format: date-time, description: "the time of the last final block, while rows may still follow"}
+        opening: {type: integer, format: int64, description: "balance less debt; of treasury and club: what the club owes its members"}
+        closing: {type: integer, format: int64}
+        rows:
+          type: array
+          items:
+            type: object
+            required: [time, date, id, part, kind, amount, change, balance]
+            properties:
+              time: {type: string, format: date-time}
+              date: {type: string, format: date}
+              id: {$ref: "#/components/schemas/Hash"}
+              part: {type: integer, description: "tells the rows of one transaction apart"}
+              kind: {$ref: "#/components/schemas/RowKind"}
+              from: {$ref: "#/components/schemas/Party"}
+              to: {$ref: "#/components/schemas/Party"}
+              amount: {type: integer, format: int64}
+              change: {type: integer, format: int64, description: "what the row does to the balance"}
+              balance: {type: integer, format: int64}
+              category: {type: string}
+              reference: {type: string}
+              paysSince: {type: string, format: date, description: "the first day of the collected periods"}
+              paysUntil: {type: string, format: date}
+              corrects: {$ref: "#/components/schemas/Hash"}
+            additionalProperties: false
+        sums:
+          type: array
+          items:
+            type: object
+            required: [kind, rows, amount, change]
+            properties: {kind: {$ref: "#/components/schemas/RowKind"}, category: {type: string}, rows: {type: integer}, amount: {type: integer, format: int64}, change: {type: integer, format: int64}}
+            additionalProperties: false
+        months:
+          type: array
+          items:
+            type: object
+            required: [month, increase, decrease, closing]
+            properties: {month: {type: string}, increase: {type: integer, format: int64}, decrease: {type: integer, format: int64}, closing: {type: integer, format: int64}}
+            additionalProperties: false
+        members:
+          type: array
+          description: "in the statement of the club: each account with a balance or a row, except the treasury"
+          items:
+            type: object
+            required: [account, opening, received, paid, closing]
+            properties: {account: {$ref: "#/components/schemas/Party"}, opening: {type: integer, format: int64}, received: {type: integer, format: int64}, paid: {type: integer, format: int64}, closing: {type: integer, format: int64}}
+            additionalProperties: false
+      additionalProperties: false
+    Party:
+      type: object
+      required: [address]
+      properties: {address: {type: string}, name: {type: string}}
+      additionalProperties: false
+    RowKind: {type: string, enum: [payment, deposit, withdrawal, dues, expense, correction, write-off, fee, stake, stake-returned, reward]}
     Wallets:
       type: object
       required: [urls]

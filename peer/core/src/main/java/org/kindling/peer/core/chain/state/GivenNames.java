@@ -27,12 +27,16 @@ public final class GivenNames {
     public record Name(String stored, Hash transaction) {}
 
     public void add(Transaction transaction) {
-        boolean isInherited = PayloadKind.of(transaction) == PayloadKind.INHERIT;
+        add(transaction.body());
+    }
+
+    public void add(TransactionBody body) {
+        boolean isInherited = PayloadKind.of(body.payload()) == PayloadKind.INHERIT;
         // A member may join a fork before its part arrives, with an invitation that has no name.
-        givenBy(transaction.body())
+        givenBy(body)
                 .forEach(given -> names.merge(
                         given.key(),
-                        new Name(given.name(), transaction.id()),
+                        new Name(given.name(), body.id()),
                         (earlier, later) -> isInherited && !earlier.stored().isEmpty() ? earlier : later));
     }
 

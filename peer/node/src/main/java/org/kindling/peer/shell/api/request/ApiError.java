@@ -60,6 +60,7 @@ public enum ApiError {
             "missingNonce"),
     PROPOSAL_REFUSED(
             detail -> new Problem(422, "proposal-refused", "Refused", detail), "the proposal does not count: %s"),
+    STATEMENT_TOO_LARGE(detail -> new Problem(422, "statement-too-large", "Too large", detail), "%s"),
     BUSY(Problem::unavailable, "%s"),
     STOPPED(Problem::unavailable, "%s"),
     STORAGE_FAILED(Problem::unavailable, "%s"),

@@ -29,6 +29,7 @@ import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.SubmissionRoutes;
+import org.kindling.peer.shell.api.statement.StatementRoutes;
 
 /**
  * The routes of the public listener, each with its price in the points of {@link ClientLimits}.
@@ -80,6 +81,10 @@ final class PublicRoutes {
         serve(PeerRoutes.SETTING, FROM_MEMORY, books::setting);
         serve(PeerRoutes.REQUESTS, FROM_DISK, books::requests);
         serve(PeerRoutes.REQUEST, FROM_DISK, books::request);
+        StatementRoutes statements = new StatementRoutes(peer);
+        serve(PeerRoutes.STATEMENT, FROM_DISK * FROM_DISK, statements::statement);
+        serve(PeerRoutes.STATEMENT_CSV, FROM_DISK * FROM_DISK, statements::csv);
+        serve(PeerRoutes.STATEMENT_JOURNAL, FROM_DISK * FROM_DISK, statements::journal);
         ProofRoutes proofs = new ProofRoutes(peer);
         WalletClocks clocks = new WalletClocks(vertx, peer);
         serve(PeerRoutes.PROOF, FROM_MEMORY, context -> clocks.confirm(context).compose(done -> proofs.proof(context)));

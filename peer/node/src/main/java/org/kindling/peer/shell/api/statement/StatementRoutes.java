@@ -1,0 +1,119 @@
+package org.kindling.peer.shell.api.statement;
+
+import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.kindling.api.books.StatementAnswer;
+import org.kindling.api.books.StatementQuery;
+import org.kindling.files.Csv;
+import org.kindling.http.Problem;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.statement.TooLarge;
+import org.kindling.peer.shell.statement.format.StatementCsv;
+import org.kindling.peer.shell.statement.format.StatementJournal;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/** Statements as JSON and as files. Used on the event loop of one listener. */
+public final class StatementRoutes {
+    private static final int AT_ONCE_MAX = 4;
+
+    private final PeerAccess peer;
+    private final BooksReader books;
+    private int running;
+
+    public StatementRoutes(PeerAccess peer) {
+        this.peer = peer;
+        this.books = new BooksReader(peer);
+    }
+
+    public Future<StatementAnswer> statement(RoutingContext context) {
+        return answer(context, statement -> statement);
+    }
+
+    public Future<byte[]> csv(RoutingContext context) {
+        String mark = Objects.requireNonNullElse(context.queryParams().get("decimal"), "point");
+        if (!mark.equals("point") && !mark.equals("comma")) {
+            throw Parameters.bad("decimal", "decimal is point or comma");
+        }
+        return answer(context, statement -> Csv.forSpreadsheets(StatementCsv.rows(statement, mark.equals("comma"))))
+                .onSuccess(any -> attach(context, "statement.csv"));
+    }
+
+    public Future<byte[]> journal(RoutingContext context) {
+        return answer(context, statement -> StatementJournal.of(statement).getBytes(StandardCharsets.UTF_8))
+                .onSuccess(any -> attach(context, "statement.journal"));
+    }
+
+    static void attach(RoutingContext context, String file) {
+        if (!context.response().headWritten()) {
+            context.response().putHeader("Content-Disposition", "attachment; filename=\"" + file + "\"");
+        }
+    }
+
+    private <A> Future<A> answer(RoutingContext context, Function<StatementAnswer, A> form) {
+        StatementQuery query = query(context);
+        if (running == AT_ONCE_MAX) {
+            throw ApiError.BUSY.rejection("this peer makes " + AT_ONCE_MAX + " statements already; try again");
+        }
+        running++;
+        return peer.ask(view -> StateView.of(view::account).treasury().map(Address::of))
+                .compose(treasury -> books.lastFinal()
+                        .compose(last -> books.upTo(
+                                last,
+                                (keeper, reached) ->
+                                        keeper.daybook(keeper.balances(), treasury, reached.timeMillis()))))
+                .compose(daybook -> context.vertx()
+                        .executeBlocking(() -> form.apply(daybook.statement(query, daybook.timeMillis()))))
+                .recover(StatementRoutes::explained)
+                .onComplete(any -> running--);
+    }
+
+    static <A> Future<A> explained(Throwable failure) {
+        if (failure instanceof ArithmeticException) {
+            return explained(new TooLarge("a sum of the statement is too large; choose a shorter period"));
+        }
+        return Future.failedFuture(
+                failure instanceof TooLarge
+                        ? ApiError.STATEMENT_TOO_LARGE.rejection(String.valueOf(failure.getMessage()))
+                        : failure);
+    }
+
+    private StatementQuery query(RoutingContext context) {
+        NetworkSpec spec = peer.spec();
+        Optional<String> account = Parameters.addresses(context, "account", spec.addressPrefix(), 1).stream()
+                .findFirst()
+                .map(address -> address.text(spec.addressPrefix()));
+        ZoneId zone = parsed(context, "zone", ZoneId::of, "a time zone such as Europe/Berlin")
+                .orElse(ZoneId.of("UTC"));
+        Optional<LocalDate> since = parsed(context, "since", LocalDate::parse, "a date such as 2026-01-01");
+        LocalDate until = parsed(context, "until", LocalDate::parse, "a date such as 2026-12-31")
+                .orElseGet(() -> LocalDate.now(zone));
+        LocalDate founded = LocalDate.ofInstant(Instant.ofEpochMilli(spec.genesisTimeMillis()), zone);
+        try {
+            return new StatementQuery(account, since.orElse(founded.isAfter(until) ? until : founded), until, zone);
+        } catch (IllegalArgumentException e) {
+            throw Parameters.bad("since", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static <T> Optional<T> parsed(
+            RoutingContext context, String name, Function<String, T> parser, String form) {
+        String text = context.queryParams().get(name);
+        try {
+            return Optional.ofNullable(text).map(parser);
+        } catch (DateTimeException e) {
+            throw Parameters.bad(name, name + " is " + form + ", not '" + Problem.printable(text) + "'");
+        }
+    }
+}

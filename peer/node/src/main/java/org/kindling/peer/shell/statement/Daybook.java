@@ -1,0 +1,246 @@
+package org.kindling.peer.shell.statement;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.kindling.api.books.StatementAnswer;
+import org.kindling.api.books.StatementAnswer.Kind;
+import org.kindling.api.books.StatementAnswer.Party;
+import org.kindling.api.books.StatementAnswer.Row;
+import org.kindling.api.books.StatementAnswer.Scope;
+import org.kindling.api.books.StatementQuery;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.NetworkSpec;
+
+/**
+ * The postings up to a block and the balances after it, from which any statement follows backwards. Immutable.
+ *
+ * <p>Rationale for backwards: only recent balances can be proven.
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public final class Daybook {
+    /** The most rows of a statement. */
+    public static final int ROWS_MAX = 20_000;
+
+    private final NetworkSpec spec;
+    private final Optional<Address> treasury;
+    private final Map<Address, String> names;
+    private final Map<Address, Long> balances;
+    private final List<Posting> postings;
+    private final long timeMillis;
+
+    Daybook(
+            NetworkSpec spec,
+            Optional<Address> treasury,
+            Map<Address, String> names,
+            Map<Address, Long> balances,
+            List<Posting> postings,
+            long timeMillis) {
+        this.spec = spec;
+        this.treasury = treasury;
+        this.names = names;
+        this.balances = balances;
+        this.postings = postings;
+        this.timeMillis = timeMillis;
+    }
+
+    /** The time of the last block. */
+    public long timeMillis() {
+        return timeMillis;
+    }
+
+    /**
+     * @param asOfMillis at most {@link #timeMillis}; later postings are left out
+     * @throws IllegalArgumentException if the account is no address of this network
+     * @throws TooLarge above {@link #ROWS_MAX}
+     */
+    public StatementAnswer statement(StatementQuery query, long asOfMillis) {
+        Optional<Address> account = query.account().map(this::parsed);
+        Scope scope = account.isEmpty() ? Scope.CLUB : account.equals(treasury) ? Scope.TREASURY : Scope.ACCOUNT;
+        Predicate<Address> isCounted = scope == Scope.ACCOUNT ? account.orElseThrow()::equals : this::isNoTreasury;
+        long begin = Math.min(query.beginMillis(), asOfMillis + 1);
+        long end = Math.min(query.endMillis(), asOfMillis + 1);
+        List<Posting> listed = daily(
+                postings.stream()
+                        .filter(posting -> posting.timeMillis() >= begin && posting.timeMillis() < end)
+                        .filter(posting -> scope == Scope.TREASURY
+                                ? posting.change(isCounted) != 0
+                                : scope == Scope.CLUB || posting.accounts().anyMatch(isCounted))
+                        .toList(),
+                query.zone());
+        Map<Address, Long> before = balancesBefore(begin);
+        before.keySet().removeIf(isCounted.negate());
+        if (listed.size() > ROWS_MAX || scope == Scope.CLUB && before.size() > ROWS_MAX) {
+            throw new TooLarge(
+                    "the statement has more than " + ROWS_MAX + " rows; choose a shorter period, or one account");
+        }
+        long opening = before.values().stream().reduce(0L, Math::addExact);
+        List<Row> rows = new ArrayList<>();
+        long balance = opening;
+        for (Posting posting : listed) {
+            balance += posting.change(isCounted);
+            rows.add(row(posting, query.zone(), posting.change(isCounted), balance));
+        }
+        return new StatementAnswer(
+                spec.name(),
+                scope,
+                account.map(this::party),
+                treasury.map(this::text),
+                spec.unit().symbol(),
+                spec.unit().decimals(),
+                query.since().toString(),
+                query.until().toString(),
+                query.zone().getId(),
+                asOfMillis < query.endMillis() ? Optional.of(Instant.ofEpochMilli(asOfMillis)) : Optional.empty(),
+                opening,
+                balance,
+                rows,
+                sums(rows),
+                months(query, opening, rows),
+                scope == Scope.CLUB ? members(before, listed) : List.of());
+    }
+
+    private boolean isNoTreasury(Address account) {
+        return !treasury.equals(Optional.of(account));
+    }
+
+    private Map<Address, Long> balancesBefore(long millis) {
+        Map<Address, Long> before = new HashMap<>(balances);
+        for (Posting posting : postings) {
+            if (posting.timeMillis() >= millis) {
+                posting.from().ifPresent(payer -> before.merge(payer, posting.amount(), Math::addExact));
+                posting.to().ifPresent(payee -> before.merge(payee, -posting.amount(), Math::addExact));
+            }
+        }
+        return before;
+    }
+
+    /** Adds the rewards of an account on one day to the first of them. */
+    private static List<Posting> daily(List<Posting> all, ZoneId zone) {
+        Map<Object, Posting> merged = new LinkedHashMap<>();
+        for (Posting posting : all) {
+            merged.merge(
+                    posting.kind() == Kind.REWARD ? List.of(posting.to(), day(posting, zone)) : posting,
+                    posting,
+                    (first, later) -> first.plus(later.amount()));
+        }
+        return List.copyOf(merged.values());
+    }
+
+    private static LocalDate day(Posting posting, ZoneId zone) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(posting.timeMillis()), zone);
+    }
+
+    private Row row(Posting posting, ZoneId zone, long change, long balance) {
+        Posting.Note note = posting.note();
+        return new Row(
+                Instant.ofEpochMilli(posting.timeMillis()),
+                day(posting, zone).toString(),
+                posting.id(),
+                posting.part(),
+                posting.kind(),
+                posting.from().map(this::party),
+                posting.to().map(this::party),
+                posting.amount(),
+                change,
+                balance,
+                stated(note.category()),
+                stated(note.reference()),
+                note.pays().stream().findFirst().map(LocalDate::toString),
+                note.pays().stream().skip(1).findFirst().map(LocalDate::toString),
+                note.corrects());
+    }
+
+    private static List<StatementAnswer.Sum> sums(List<Row> rows) {
+        Map<Row, StatementAnswer.Sum> sums = new TreeMap<>(Comparator.comparing(Row::kind)
+                .thenComparing(row -> row.category().orElse("")));
+        for (Row row : rows) {
+            sums.merge(
+                    row,
+                    new StatementAnswer.Sum(row.kind(), row.category(), 1, row.amount(), row.change()),
+                    (sum, more) -> new StatementAnswer.Sum(
+                            sum.kind(),
+                            sum.category(),
+                            sum.rows() + 1,
+                            Math.addExact(sum.amount(), more.amount()),
+                            sum.change() + more.change()));
+        }
+        return List.copyOf(sums.values());
+    }
+
+    private static List<StatementAnswer.Month> months(StatementQuery query, long opening, List<Row> rows) {
+        Map<YearMonth, List<Row>> byMonth =
+                rows.stream().collect(Collectors.groupingBy(row -> YearMonth.from(LocalDate.parse(row.date()))));
+        List<StatementAnswer.Month> months = new ArrayList<>();
+        long balance = opening;
+        for (YearMonth month = YearMonth.from(query.since());
+                !month.isAfter(YearMonth.from(query.until()));
+                month = month.plusMonths(1)) {
+            List<Row> own = byMonth.getOrDefault(month, List.of());
+            long increase =
+                    own.stream().mapToLong(row -> Math.max(0, row.change())).reduce(0, Math::addExact);
+            long decrease =
+                    own.stream().mapToLong(row -> Math.max(0, -row.change())).reduce(0, Math::addExact);
+            balance += increase - decrease;
+            months.add(new StatementAnswer.Month(month.toString(), increase, decrease, balance));
+        }
+        return months;
+    }
+
+    private List<StatementAnswer.Member> members(Map<Address, Long> before, List<Posting> listed) {
+        Map<Address, Long> received = new HashMap<>();
+        Map<Address, Long> paid = new HashMap<>();
+        for (Posting posting : listed) {
+            posting.to().ifPresent(payee -> received.merge(payee, posting.amount(), Math::addExact));
+            posting.from().ifPresent(payer -> paid.merge(payer, posting.amount(), Math::addExact));
+        }
+        return before.entrySet().stream()
+                .map(opening -> {
+                    long in = received.getOrDefault(opening.getKey(), 0L);
+                    long out = paid.getOrDefault(opening.getKey(), 0L);
+                    return new StatementAnswer.Member(
+                            party(opening.getKey()), opening.getValue(), in, out, opening.getValue() + in - out);
+                })
+                .filter(member -> member.opening() != 0 || member.received() != 0 || member.paid() != 0)
+                .sorted(Comparator.comparing((StatementAnswer.Member member) ->
+                                member.account().name().isEmpty())
+                        .thenComparing(member -> member.account().label(), String.CASE_INSENSITIVE_ORDER)
+                        .thenComparing(member -> member.account().address()))
+                .toList();
+    }
+
+    private Party party(Address account) {
+        return new Party(
+                text(account),
+                stated(names.getOrDefault(account, ""))
+                        .or(() -> Optional.of(spec.name()).filter(any -> !isNoTreasury(account))));
+    }
+
+    private String text(Address account) {
+        return account.text(spec.addressPrefix());
+    }
+
+    private Address parsed(String text) {
+        try {
+            return Address.parse(spec.addressPrefix(), text);
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException("the account is no address of this network: " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<String> stated(String text) {
+        return Optional.of(text).filter(any -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,52 @@
+package org.kindling.peer.shell.statement;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.kindling.api.books.StatementAnswer;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Movement;
+
+/**
+ * One change of balances: a {@link Movement}, a fee, a stake or a reward.
+ *
+ * @param from empty if the units come from no account
+ * @param to empty if they go to none
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+record Posting(
+        long timeMillis,
+        Hash id,
+        int part,
+        StatementAnswer.Kind kind,
+        Optional<Address> from,
+        Optional<Address> to,
+        long amount,
+        Note note) {
+    /** @param pays the first and the last day of the periods that are collected; empty for anything else */
+    record Note(String category, String reference, List<LocalDate> pays, Optional<Hash> corrects) {
+        static final Note NONE = new Note("", "", List.of(), Optional.empty());
+    }
+
+    /** What it does to the sum of the balances of these accounts. */
+    long change(Predicate<Address> accounts) {
+        return (to.filter(accounts).isPresent() ? amount : 0)
+                - (from.filter(accounts).isPresent() ? amount : 0);
+    }
+
+    Stream<Address> accounts() {
+        return Stream.concat(from.stream(), to.stream());
+    }
+
+    Posting plus(long more) {
+        return new Posting(timeMillis, id, part, kind, from, to, Math.addExact(amount, more), note);
+    }
+
+    Posting withReference(String text) {
+        return new Posting(
+                timeMillis, id, part, kind, from, to, amount, new Note("", text, List.of(), Optional.empty()));
+    }
+}

@@ -1,0 +1,120 @@
+package org.kindling.api.books;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
+
+/**
+ * The final transactions of a period, with the balance before and after. The opening balance plus the changes of all
+ * rows is the closing balance. Dates are those in the zone, such as {@code 2026-01-31}.
+ *
+ * @param account absent for the whole club
+ * @param treasury its address, if the network has one
+ * @param asOf the time of the last final block, as long as that is not after the period: rows may still follow
+ * @param opening of an account: its balance less its debt. Of treasury and club: the sum of those of all accounts
+ *     except the treasury, which is what the club owes
+ * @param members in the club's statement: each account with a balance or a row, except the treasury
+ */
+public record StatementAnswer(
+        String network,
+        Scope scope,
+        Optional<Party> account,
+        Optional<String> treasury,
+        String symbol,
+        int decimals,
+        String since,
+        String until,
+        String zone,
+        Optional<Instant> asOf,
+        long opening,
+        long closing,
+        List<Row> rows,
+        List<Sum> sums,
+        List<Month> months,
+        List<Member> members) {
+    /** Whose statement it is. */
+    public enum Scope {
+        ACCOUNT,
+        /** The rows that change what the club owes. */
+        TREASURY,
+        /** All rows. */
+        CLUB,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /** The kinds of bookings, and what else changes a balance. */
+    public enum Kind {
+        PAYMENT,
+        DEPOSIT,
+        WITHDRAWAL,
+        DUES,
+        EXPENSE,
+        CORRECTION,
+        WRITE_OFF,
+        /** To the producer of the block. */
+        FEE,
+        STAKE,
+        STAKE_RETURNED,
+        /** All rewards of one account on one day. */
+        REWARD,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    /** @param name the latest one of a present or former member */
+    public record Party(String address, Optional<String> name) {
+        /** The name, or else the address. */
+        public String label() {
+            return name.orElse(address);
+        }
+    }
+
+    /**
+     * One amount from one account to another.
+     *
+     * @param id of the transaction; of the first block for rewards
+     * @param part tells the rows with one id apart
+     * @param from absent for a reward and a returned stake
+     * @param to absent for a stake
+     * @param change what it does to the balance; 0 for a payment between members in the club's statement
+     * @param balance after this row
+     * @param paysSince the first day of the periods that it pays of a standing order
+     * @param paysUntil their last day
+     * @param corrects the transaction that it pays back
+     */
+    public record Row(
+            Instant time,
+            String date,
+            Hash id,
+            int part,
+            Kind kind,
+            Optional<Party> from,
+            Optional<Party> to,
+            long amount,
+            long change,
+            long balance,
+            Optional<String> category,
+            Optional<String> reference,
+            Optional<String> paysSince,
+            Optional<String> paysUntil,
+            Optional<Hash> corrects) {}
+
+    /** The number, the amounts and the changes of the rows of one kind and category. */
+    public record Sum(Kind kind, Optional<String> category, int rows, long amount, long change) {}
+
+    /**
+     * @param month such as {@code 2026-01}
+     * @param increase the sum of the positive changes
+     * @param decrease that of the negative ones, without the sign
+     */
+    public record Month(String month, long increase, long decrease, long closing) {}
+
+    public record Member(Party account, long opening, long received, long paid, long closing) {}
+
+    public Unit unit() {
+        return new Unit(symbol, decimals);
+    }
+}

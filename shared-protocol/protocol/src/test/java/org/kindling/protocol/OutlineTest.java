@@ -90,6 +90,12 @@ class OutlineTest {
         constants.put("InheritedPartMessage.balances", Inheritance.Part.BALANCES_MAX);
         constants.put("InheritedPartMessage.members", Inheritance.Part.MEMBERS_MAX);
         constants.put("InheritedPartMessage.keys", Inheritance.Part.KEYS_MAX);
+        constants.put("InheritedPartMessage.debts", Inheritance.Part.BALANCES_MAX);
+        constants.put("InheritedPartMessage.removed", Inheritance.Part.MEMBERS_MAX);
+        constants.put("InheritedPartMessage.requests", Inheritance.Books.REQUESTS_MAX);
+        constants.put("InheritedPartMessage.entries", Inheritance.Part.BALANCES_MAX);
+        constants.put("BookingMessage.payments", Payload.Transfer.PAYMENTS_MAX);
+        constants.put("AskMessage.shares", Payload.Transfer.PAYMENTS_MAX);
         constants.put("SnapshotOfferMessage.peaks", Long.SIZE);
         constants.put("ChunkMessage.halves", 2);
         constants.put("ChunkMessage.accounts", SnapshotStep.Chunk.ACCOUNTS_MAX);

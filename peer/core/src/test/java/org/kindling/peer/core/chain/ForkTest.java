@@ -307,7 +307,7 @@ class ForkTest {
     }
 
     @Test
-    void theSpecKeepsUnitRestAndQuota() {
+    void theSpecKeepsUnitRestAndQuotaInTheLatestVersion() {
         NetworkSpec old = firstSpec.with(new Unit("EUR", 2)).with(new RuleSet(2, 3_600_000, 1 << 20));
 
         NetworkSpec spec = after(0, new ForkState(old))
@@ -316,7 +316,7 @@ class ForkTest {
         assertThat(spec)
                 .usingRecursiveComparison()
                 .ignoringFields("allocations", "inheritance")
-                .isEqualTo(old);
+                .isEqualTo(old.with(new RuleSet(RuleSet.LATEST_VERSION, 3_600_000, 1 << 20)));
     }
 
     @Test

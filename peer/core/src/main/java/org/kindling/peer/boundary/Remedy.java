@@ -7,10 +7,15 @@ import org.kindling.protocol.crypto.PublicKey;
  * One step against a stall, a pause or a conflict.
  *
  * @param validators those that it concerns
+ * @param untilMillis of {@link Kind#WAIT}: from when on they can be excluded, Unix time; otherwise 0
  */
-public record Remedy(Kind kind, List<PublicKey> validators) {
+public record Remedy(Kind kind, List<PublicKey> validators, long untilMillis) {
     public Remedy {
         validators = List.copyOf(validators);
+    }
+
+    public Remedy(Kind kind, List<PublicKey> validators) {
+        this(kind, validators, 0);
     }
 
     public static Remedy of(Kind kind) {
@@ -19,7 +24,7 @@ public record Remedy(Kind kind, List<PublicKey> validators) {
 
     /** What to do. The steps from {@link #TAKE_OVER} on cannot be undone. */
     public enum Kind {
-        /** Nothing: it ends by itself. */
+        /** Nothing: it ends by itself, or the stall that the network has chosen is not over. */
         WAIT,
         /** If the clock of this machine is wrong, correct it and restart the peer. */
         CORRECT_CLOCK,

@@ -7,9 +7,12 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.Remedy.Kind;
 import org.kindling.peer.boundary.Voter;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
 
 /** Chooses the remedies that {@code status} and {@code doctor} print, and that the lab's operator follows. */
@@ -21,12 +24,35 @@ public final class Advice {
 
     /** As {@link PeerView#remedies}. */
     public static List<Remedy> of(PeerView view, boolean isClockInDoubt, long nowMillis) {
-        List<Remedy> remedies = of(view, nowMillis);
+        List<Remedy> remedies = of(view, nowMillis).stream()
+                .map(remedy -> afterChosenStall(view, remedy, nowMillis))
+                .toList();
         return isClockInDoubt && !remedies.isEmpty()
                 ? Stream.concat(Stream.of(Remedy.of(Kind.CORRECT_CLOCK)), remedies.stream())
                         .distinct()
                         .toList()
                 : remedies;
+    }
+
+    /** From when on an exclusion takes effect if nothing becomes final, Unix time; 0 if the network has not chosen that. */
+    public static long exclusionMillis(PeerView view, long nowMillis) {
+        StateView state = view::account;
+        if (state.stallMillis() == 0) {
+            return 0;
+        }
+        ActiveRules active = ActiveRules.of(state);
+        Slot last = view.finalInBlocks().slot();
+        // The block that ends a rest begins the count.
+        Slot begin = active.isAllFinal(last) ? view.spec().slotAt(nowMillis) : last.orLater(active.woken());
+        long slotMillis = view.spec().voting().slotMillis();
+        return view.spec().beginOf(begin.plus((state.stallMillis() + slotMillis - 1) / slotMillis));
+    }
+
+    private static Remedy afterChosenStall(PeerView view, Remedy remedy, long nowMillis) {
+        boolean excludes = remedy.kind() == Kind.EXCLUDE
+                || remedy.kind() == Kind.REPLACE_VALIDATOR && view.finality().isStalled();
+        long untilMillis = excludes ? exclusionMillis(view, nowMillis) : 0;
+        return untilMillis > nowMillis ? new Remedy(Kind.WAIT, remedy.validators(), untilMillis) : remedy;
     }
 
     private static List<Remedy> of(PeerView view, long nowMillis) {

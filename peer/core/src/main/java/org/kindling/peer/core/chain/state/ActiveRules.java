@@ -87,7 +87,11 @@ public record ActiveRules(RuleSet rules, long sequence, Slot busy, Slot woken, l
 
     /** Whether everything in the state with these rules and this finality is final, so that the network rests. */
     public boolean isAllFinal(BranchFinality votes) {
-        Slot last = votes.finalised().slot();
+        return isAllFinal(votes.finalised().slot());
+    }
+
+    /** The same, given the slot of the last final checkpoint. */
+    public boolean isAllFinal(Slot last) {
         return rules.rests() && last.isAfter(Slot.GENESIS) && !busy.isAfter(last);
     }
 

@@ -1,5 +1,7 @@
 package org.kindling.peer.shell.api.answer;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +29,12 @@ final class RemedyAnswers {
 
     private static String words(PeerView view, Remedy remedy) {
         return switch (remedy.kind()) {
-            case WAIT -> "wait: it continues by itself";
+            case WAIT ->
+                remedy.untilMillis() == 0
+                        ? "wait: it continues by itself"
+                        : "this network has chosen to wait before validators can be excluded: until "
+                                + Instant.ofEpochMilli(remedy.untilMillis() + 999)
+                                        .truncatedTo(ChronoUnit.SECONDS);
             case CORRECT_CLOCK -> "if the clock of this machine is or was wrong, correct it and restart this peer";
             case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm date YYYY-MM-DD";
             case LINK ->

@@ -451,7 +451,12 @@ public sealed interface Payload
             return new Configure(setting, Optional.empty(), OptionalLong.of(value));
         }
 
-        /** @param account its first key */
+        /**
+         * The account must consent, too: by a vote of its first key if that alone signs for it. Otherwise its signers
+         * send this for the account, after the administrators.
+         *
+         * @param account its first key
+         */
         public static Configure treasury(PublicKey account) {
             return new Configure(Setting.TREASURY, Optional.of(account), OptionalLong.of(1));
         }

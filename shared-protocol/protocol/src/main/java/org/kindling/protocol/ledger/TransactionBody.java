@@ -41,7 +41,9 @@ public record TransactionBody(
             throw new IllegalArgumentException(
                     "payments of " + payload.units() + " plus a fee of " + fee + " exceed the maximum amount");
         }
-        Check.argument(signers.isEmpty() || !payload.isFree(), "this payload is signed by its sender alone");
+        Check.argument(
+                signers.isEmpty() || !payload.isFree() || payload.equals(Payload.Configure.treasury(sender)),
+                "this payload is signed by its sender alone");
     }
 
     /** A transaction that the sender's own key signs. */

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,6 +58,9 @@ public final class ForkState {
     /** Accounts that have set their keys in a block that is not final, which objects to a recovery. */
     private final Set<PublicKey> objectors = new TreeSet<>();
 
+    /** The length of each pause, by the time at which it ended. */
+    private final NavigableMap<Long, Long> pauses = new TreeMap<>();
+
     private BlockHeader last;
     private long unfinal;
 
@@ -76,8 +80,13 @@ public final class ForkState {
 
     /** Adds a final block; returns false, without any change, if it does not follow the earlier ones. */
     public boolean add(Block block) {
+        long paused = Pauses.total(replay.state().accounts());
         if (!replay.apply(block)) {
             return false;
+        }
+        StateTrie state = replay.state().accounts();
+        if (Pauses.total(state) > paused) {
+            pauses.merge(state.clockMillis(), Pauses.total(state) - paused, Long::sum);
         }
         last = block.header();
         block.transactions().forEach(transaction -> note(transaction, block.height()));
@@ -315,11 +324,18 @@ public final class ForkState {
 
         private void takeKeys(PublicKey key) {
             long clock = objectors.contains(key) ? Math.min(nowMillis, last.timeMillis()) : nowMillis;
-            StateTrie then = ActiveRules.of(state).opened(spec, state, clock);
+            StateTrie then = ActiveRules.of(state).opened(spec, state, clock + pausedAfter(clock));
             then.keys(Address.of(key)).ifPresent(status -> {
                 keys.add(new Inheritance.Keys(key, status.keys()));
                 loseIf(status.recovery().isPresent(), Fork.Loss.KEY_RECOVERY, key);
             });
+        }
+
+        /** Rationale: the pause before a block in the future must not reopen a period that was over. */
+        private long pausedAfter(long millis) {
+            return pauses.tailMap(millis, false).entrySet().stream()
+                    .mapToLong(pause -> Math.min(pause.getValue(), pause.getKey() - millis))
+                    .sum();
         }
 
         /** A stake returns to its owner, as a withdrawal would return it. The weight of appointed validators ends. */

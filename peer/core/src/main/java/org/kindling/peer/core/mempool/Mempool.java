@@ -45,8 +45,8 @@ import org.kindling.protocol.membership.MembershipRules;
  * Decisions of administrators that can take effect go before all others. When a sender has too many, the one with the
  * last nonce is evicted. Rationale: what cannot be included next must not displace what can.
  *
- * <p>All waiting transactions of one sender together must be covered by its balance and credit. Rationale: the same units must not
- * fill the pool repeatedly.
+ * <p>All waiting transactions of one sender together must be covered by its balance and credit. Rationale: the same
+ * units must not fill the pool repeatedly.
  */
 public final class Mempool {
     /** Clients may submit one half of what a sender may have here. */

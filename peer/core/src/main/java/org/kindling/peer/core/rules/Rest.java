@@ -12,7 +12,8 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * Whether the network rests: everything at the head is final, no block could include anything, the longest rest is not over, and no period for an objection is about to end. Then no block or vote is made or expected.
+ * Whether the network rests: everything at the head is final, no block could include anything, the longest rest is not
+ * over, and no period for an objection is about to end. Then no block or vote is made or expected.
  *
  * <p>Only a block ends a rest. Rationale: validators then agree on it without a further message, and for finality a
  * rest is the same as an outage of all validators, from which it always recovers.

@@ -3,7 +3,6 @@ package org.kindling.peer.core.chain.entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
@@ -27,7 +26,8 @@ public final class Pauses {
         return DEADLINES;
     }
 
-    private static long total(StateView state) {
+    /** The length of all pauses so far. */
+    public static long total(StateView state) {
         return state.number(EntryKind.PAUSED.at());
     }
 
@@ -44,13 +44,17 @@ public final class Pauses {
         }
     }
 
-    /** As {@link #setTime}, for a time before which the network must be awake. */
+    /** As {@link #setTime}, for a time before which the network must be awake; 0 ends the period. */
     static void setDeadline(StateEditor state, Address entry, long millis) {
+        long replaced = time(state, entry);
         setTime(state, entry, millis);
-        if (millis > 0 && state.has(Feature.PAUSES)) {
-            TreeSet<Long> all = new TreeSet<>(deadlines(state));
-            all.add(millis - total(state));
-            store(state, List.copyOf(all));
+        if ((millis > 0 || replaced > 0) && state.has(Feature.PAUSES)) {
+            List<Long> all = deadlines(state);
+            all.remove(Long.valueOf(replaced - total(state)));
+            if (millis > 0) {
+                all.add(millis - total(state));
+            }
+            store(state, all.stream().sorted().toList());
         }
     }
 

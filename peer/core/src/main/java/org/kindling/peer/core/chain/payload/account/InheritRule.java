@@ -43,8 +43,9 @@ public record InheritRule(PayloadV2.Inherit payload) implements PayloadRule {
             }
         }
         for (Payment debt : books.debts()) {
-            // The inherited balances contain the borrowed units, which are no supply.
-            state.addDebt(debt.to(), debt.amount().units());
+            // The inherited balances contain the borrowed units, which are no supply. A reward may have arrived
+            // already.
+            state.debit(debt.to(), debt.amount());
             stakes.burn(debt.amount());
         }
         books.entries().forEach(entry -> state.setNumber(entry.address(), entry.value()));

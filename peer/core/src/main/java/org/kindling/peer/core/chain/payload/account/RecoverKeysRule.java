@@ -15,7 +15,7 @@ import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.KeyRecovery;
 
-/** Administrators give an account new signers, after the delay that its owner has chosen; the treasury always has one. */
+/** Administrators give an account new signers, after the delay that its owner has chosen or that of a treasury. */
 public record RecoverKeysRule(PayloadV2.RecoverKeys payload) implements PayloadRule {
     @Override
     public Feature feature() {

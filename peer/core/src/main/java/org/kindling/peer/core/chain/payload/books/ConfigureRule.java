@@ -12,9 +12,11 @@ import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Signers;
 
 /**
  * Counts a vote for a setting. Rationale for votes in the state: administrators need not pass a text from one to the
@@ -52,8 +54,9 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         if (isOfBooks() && !context.spec().membership().isOn()) {
             return Optional.of(Fault.MEMBERSHIP_UNKNOWN);
         }
-        if (!decides(state, context.spec(), context.sender()) && !isAwaitedConsent(state, context.sender())) {
-            return Optional.of(Fault.APPROVALS_MISSING);
+        Optional<Fault> barred = voterFault(state, context);
+        if (barred.isPresent()) {
+            return barred;
         }
         if (payload.member().filter(key -> state.member(key).role().isEmpty()).isPresent()) {
             return Optional.of(Fault.NOT_A_MEMBER);
@@ -73,9 +76,34 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         return payload.member().filter(key -> payload.setting() == Setting.TREASURY);
     }
 
-    private boolean isAwaitedConsent(StateView state, PublicKey sender) {
+    private Optional<Fault> voterFault(StateView state, RuleContext context) {
         List<PublicKey> voters = earlierVoters(state);
-        return mustConsent().equals(Optional.of(sender)) && !voters.isEmpty() && !voters.contains(sender);
+        PublicKey sender = context.sender();
+        if (isConsentOfSigners(context)) {
+            return areEnough(state, context.spec(), voters) ? Optional.empty() : Optional.of(Fault.APPROVALS_MISSING);
+        }
+        if (decides(state, context.spec(), sender)) {
+            return Optional.empty();
+        }
+        if (!mustConsent().equals(Optional.of(sender)) || voters.isEmpty() || voters.contains(sender)) {
+            return Optional.of(Fault.APPROVALS_MISSING);
+        }
+        return signsAlone(state, sender) ? Optional.empty() : Optional.of(Fault.WRONG_SIGNERS);
+    }
+
+    /** No other vote can name signers, and this one is no vote of an administrator. */
+    private static boolean isConsentOfSigners(RuleContext context) {
+        return context.transaction().body().signers().isPresent();
+    }
+
+    /** Rationale: a first key that was replaced must not give its account away. */
+    private static boolean signsAlone(StateView state, PublicKey firstKey) {
+        return state.keys(Address.of(firstKey)).stream()
+                .allMatch(status -> status.keys().signers().equals(Signers.of(firstKey)));
+    }
+
+    private static boolean areEnough(StateView state, NetworkSpec spec, List<PublicKey> voters) {
+        return voters.stream().filter(key -> decides(state, spec, key)).count() >= needed(spec);
     }
 
     /** A vote for another value replaces the proposal. */
@@ -93,9 +121,8 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
                 .filter(key -> decides(state, spec, key) || mustConsent().equals(Optional.of(key)))
                 .distinct()
                 .toList();
-        List<PublicKey> counted =
-                voters.stream().filter(key -> decides(state, spec, key)).toList();
-        if (counted.size() >= needed(spec) && mustConsent().stream().allMatch(voters::contains)) {
+        boolean hasConsent = mustConsent().stream().allMatch(key -> voters.contains(key) && signsAlone(state, key));
+        if (isConsentOfSigners(context) || hasConsent && areEnough(state, spec, voters)) {
             state.choose(payload.setting(), payload.member(), payload.value());
         } else {
             List<PublicKey> latest = voters.subList(Math.max(0, voters.size() - needed(spec) - 1), voters.size());

@@ -182,7 +182,8 @@ public final class LabPeer {
         clockAhead = ahead;
     }
 
-    long clockMillis() {
+    /** What its clock shows, Unix time. */
+    public long clockMillis() {
         return clock().toEpochMilli();
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.peer.lab.invariant.Invariants.NewTips;
 import org.kindling.protocol.crypto.Hash;
@@ -13,8 +14,9 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
- * INV-003: the balances of all accounts add up to the issued supply. Without validators this is the genesis supply plus
- * one reward for each block; with validators their vote rewards are added and slashed stake is deducted.
+ * INV-003: the balances of all accounts, less their debts, add up to the issued supply. Without validators this is the
+ * genesis supply plus one reward for each block; with validators their vote rewards are added and slashed stake is
+ * deducted.
  *
  * <p>Checked once for each block. Rationale: INV-002 ensures that all peers have the same state after it.
  */
@@ -50,9 +52,16 @@ final class SupplyConserved implements Invariant {
         if (!checked.add(head.block())) {
             return Optional.empty();
         }
+        StateView state = view::account;
         long total = 0;
+        long debts = 0;
         for (Address address : addresses) {
-            total = Math.addExact(total, view.account(address).balance().units());
+            total = Math.addExact(total, view.account(address).balance().units() - state.debt(address));
+            debts += state.debt(address);
+        }
+        if (debts != state.debts()) {
+            return Optional.of(
+                    "has debts of " + debts + " units at height " + head.height() + ", not " + state.debts());
         }
         long expected = spec.voting().isOn() ? view.supply().units() : scheduled(head.height());
         return total == expected

@@ -57,6 +57,7 @@ import org.kindling.peer.lab.scenario.homes.HomesRestart;
 import org.kindling.peer.lab.scenario.homes.MisleadingHome;
 import org.kindling.peer.lab.scenario.homes.OneRouter;
 import org.kindling.peer.lab.scenario.homes.RouterPairs;
+import org.kindling.peer.lab.scenario.membership.BooksForYears;
 import org.kindling.peer.lab.scenario.membership.ClubForAYear;
 import org.kindling.peer.lab.scenario.membership.FounderGone;
 import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
@@ -166,7 +167,9 @@ public final class Scenarios {
             new MinersUpgrade(),
             new JoinFromSnapshot(),
             new RulesAtRandom(),
-            new ClubForAYear());
+            new ClubForAYear(),
+            BooksForYears.one(),
+            BooksForYears.ten());
 
     private Scenarios() {}
 

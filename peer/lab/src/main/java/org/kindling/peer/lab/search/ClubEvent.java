@@ -23,6 +23,9 @@ public record ClubEvent(Kind kind, int machine) {
     private static final int SECOND = 1;
     private static final Pattern TEXT = Pattern.compile("([a-z-]+)(?::([0-3]))?");
 
+    private static final List<Kind> GENERAL = List.copyOf(EnumSet.range(Kind.SLEEP, Kind.HEAL));
+    private static final List<Kind> OF_BOOKS = List.copyOf(EnumSet.range(Kind.ADOPT, Kind.OBJECT));
+
     /** What can happen. A command is given at the next machine that runs, if the named one does not. */
     public enum Kind {
         /** The machine sleeps, or wakes if it does. */
@@ -66,7 +69,36 @@ public record ClubEvent(Kind kind, int machine) {
         /** The operator follows the advice of each running peer. */
         ADVICE(FOUNDER),
         /** All machines that are not lost run and reach each other again. */
-        HEAL(FOUNDER);
+        HEAL(FOUNDER),
+        /** The founder's account becomes the treasury; two of three clubs have it from the start. */
+        ADOPT(FOUNDER),
+        DEPOSIT(FOUNDER),
+        /** A member pays twice on credit, perhaps beyond its limit. */
+        SPEND(FOUNDER),
+        LIMIT(FOUNDER),
+        ASK(FOUNDER),
+        SPLIT_BILL(FOUNDER),
+        /** A request is paid twice. */
+        PAY_REQUEST(FOUNDER),
+        DECLINE(FOUNDER),
+        WITHDRAW(FOUNDER),
+        /** A member gives a standing order, of which periods are due at once. */
+        ORDER(FOUNDER),
+        DUES(FOUNDER),
+        STOP(FOUNDER),
+        /** Two signers of the treasury vote for a payment. */
+        COSIGN(FOUNDER),
+        PAY_BACK(FOUNDER),
+        WRITE_OFF(FOUNDER),
+        /** The size of blocks or the privacy of debts changes. */
+        CONFIGURE(FOUNDER),
+        /** The treasury gets other signers. */
+        HAND_OVER(FOUNDER),
+        RECOVER_TREASURY(FOUNDER),
+        /** Validators can be excluded only after 20 seconds. */
+        CHOOSE_STALL(FOUNDER),
+        /** An owner objects to a recovery while all other machines sleep until after its delay. */
+        OBJECT(SECOND);
 
         private final int usualMachine;
 
@@ -82,11 +114,19 @@ public record ClubEvent(Kind kind, int machine) {
                 .toList();
     }
 
-    /** Any event at any machine. Rationale for more of {@code heal}: otherwise most commands would meet a stall. */
+    /** Any operation of the books at any machine. */
+    static ClubEvent drawOfBooks(SplittableRandom random) {
+        return new ClubEvent(OF_BOOKS.get(random.nextInt(OF_BOOKS.size())), random.nextInt(MACHINES_MAX));
+    }
+
+    boolean isOfBooks() {
+        return OF_BOOKS.contains(kind);
+    }
+
+    /** Any other event at any machine. Rationale for more of {@code heal}: otherwise most commands would meet a stall. */
     static ClubEvent draw(SplittableRandom random) {
-        int drawn = random.nextInt(Kind.values().length + 2);
-        return new ClubEvent(
-                drawn < Kind.values().length ? Kind.values()[drawn] : Kind.HEAL, random.nextInt(MACHINES_MAX));
+        int drawn = random.nextInt(GENERAL.size() + 2);
+        return new ClubEvent(drawn < GENERAL.size() ? GENERAL.get(drawn) : Kind.HEAL, random.nextInt(MACHINES_MAX));
     }
 
     /** @throws IllegalArgumentException if this is no event */

@@ -17,6 +17,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.Voter;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
@@ -171,6 +172,7 @@ final class ClubOperator {
             club.note(status(machine));
         }
         expectExclusionLast(machine, remedies);
+        expectChosenStall(machine, remedies);
         boolean hasLasted = !club.simulation().now().isBefore(reading.since().plus(PATIENCE));
         for (Remedy remedy : remedies) {
             Outcome outcome = take(remedy, machine, hasLasted);
@@ -200,6 +202,18 @@ final class ClubOperator {
             } else if (remedy.kind() == Remedy.Kind.EXCLUDE && !toStart.containsAll(remedy.validators())) {
                 club.fail(ClubProperty.ADVICE, machine + " advises to exclude validators before starting them");
             }
+        }
+    }
+
+    private void expectChosenStall(LabPeer machine, List<Remedy> remedies) {
+        PeerView view = view(machine);
+        long stalledMillis =
+                machine.clockMillis() - view.spec().beginOf(view.finalInBlocks().slot());
+        if (remedies.stream().anyMatch(remedy -> remedy.untilMillis() > 0)) {
+            club.count("chosen-stall-awaited");
+        } else if (remedies.stream().anyMatch(remedy -> remedy.kind() == Remedy.Kind.EXCLUDE)
+                && stalledMillis < StateView.of(view::account).stallMillis()) {
+            club.fail(ClubProperty.ADVICE, machine + " advises an exclusion before the chosen stall is over");
         }
     }
 

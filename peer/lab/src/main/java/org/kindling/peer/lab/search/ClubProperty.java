@@ -20,6 +20,10 @@ public enum ClubProperty {
     FORGED_PROOFS,
     /** Exactly the present keys of present members may read. */
     READING,
-    /** A fork has the balances, members, names and keys of the old network. */
-    FORK
+    /** A fork has the balances, debts, books, members, removals, names and keys of the old network. */
+    FORK,
+    /** No request or period is paid twice, due ones are collected, no limit is exceeded, and each balance is right. */
+    BOOKS,
+    /** A timely objection outlasts sleeping validators, and a recovery without one ends in a network that runs. */
+    OBJECTION
 }

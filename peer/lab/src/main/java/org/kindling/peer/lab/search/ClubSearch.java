@@ -53,14 +53,24 @@ public final class ClubSearch {
         });
     }
 
-    /** The random history of this seed, with one of these sizes and stall rules. */
+    /**
+     * The random history of this seed, with one of these sizes and stall rules.
+     *
+     * @param length its events, besides an operation of the books before two of three of them
+     */
     public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
         SplittableRandom random = new RandomStreams(seed).stream("history");
+        SplittableRandom books = new RandomStreams(seed).stream("operations");
         return new ClubHistory(
                 validators.get(random.nextInt(validators.size())),
                 stalls.get(random.nextInt(stalls.size())),
                 seed,
-                Stream.generate(() -> ClubEvent.draw(random)).limit(length).toList());
+                Stream.generate(() -> ClubEvent.draw(random))
+                        .limit(length)
+                        .flatMap(event -> books.nextInt(3) > 0
+                                ? Stream.of(ClubEvent.drawOfBooks(books), event)
+                                : Stream.of(event))
+                        .toList());
     }
 
     /** Runs one history on this thread. */

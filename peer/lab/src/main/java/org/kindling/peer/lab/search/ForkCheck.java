@@ -18,18 +18,18 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.peer.lab.model.PeerPlan;
+import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.PayloadKind;
-import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
-import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.KeyRecovery;
@@ -60,6 +60,8 @@ final class ForkCheck {
         check.expect("the number of unexplained entries", 0L, fork.unexplained());
         check.expect("the rules", view(at).rules().active(), next.rules().active());
         check.expectNoEarlyRecovery(next);
+        check.audit(next);
+        check.expectNothingUnexplainedInItsFork(next);
         check.compare(next, /* isClockRight= */ !club.hasWrongClock(at) && view(at).pausedUntilMillis() == 0);
     }
 
@@ -122,11 +124,7 @@ final class ForkCheck {
             Address address = Address.of(key);
             String name = oldNames.getOrDefault(key, "");
             String whose = " of '" + (name.isEmpty() ? key.hex() : name) + "'";
-            expect(
-                    "the balance" + whose,
-                    finalUnits(address),
-                    next.account(address).balance().units());
-            if (next.memberKey(key).role().isPresent()) {
+            if (next.memberKey(key).role().isPresent() || next.memberKey(key).changes() > 0) {
                 expect("the name" + whose, name, newNames.getOrDefault(key, ""));
             }
             if (areFinal(Payload.ChangeMember.class) && areFinal(Payload.Join.class)) {
@@ -167,15 +165,22 @@ final class ForkCheck {
                 .noneMatch(transaction -> kind.isInstance(transaction.body().payload()));
     }
 
-    private long finalUnits(Address address) {
-        long units = old.account(address).balance().units();
-        for (Transaction transaction : unfinal) {
-            for (Payment payment : Payloads.payments(transaction)) {
-                units += transaction.sender().equals(address) ? payment.amount().units() : 0;
-                units -= payment.to().equals(address) ? payment.amount().units() : 0;
-            }
+    /** An audit of the old network goes on in the fork, whose state must fit it. */
+    private void audit(PeerView next) {
+        LedgerAudit audit = new LedgerAudit(club.spec(), club.simulation().peers());
+        audit.read(old, Height.of(finalBlocks.size()));
+        audit.continueIn(next.spec(), List.of());
+        audit.findings(next).forEach(finding -> club.fail(ClubProperty.FORK, "in a fork, " + finding));
+    }
+
+    private void expectNothingUnexplainedInItsFork(PeerView next) {
+        ForkState state = new ForkState(next.spec());
+        if (SmallClub.blocksOf(next).stream().allMatch(state::add) && state.hasInherited()) {
+            expect(
+                    "the number of entries that its own fork cannot explain",
+                    0L,
+                    state.at(next.head().timeMillis()).unexplained());
         }
-        return units;
     }
 
     /** Rationale for books of its own: a fault in the names that commands and fork share would cancel out. */
@@ -199,7 +204,7 @@ final class ForkCheck {
             case RENAME ->
                 Stream.of(new Inheritance.Member(
                         ((PayloadV2.Rename) payload).member(), ((PayloadV2.Rename) payload).name()));
-            case INHERIT -> ((PayloadV2.Inherit) payload).part().members().stream();
+            case INHERIT -> ((PayloadV2.Inherit) payload).part().named().stream();
             case TRANSFER,
                     INSCRIPTION,
                     NOTARISATION,

@@ -1,6 +1,7 @@
 package org.kindling.peer.lab.search;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,8 @@ import org.kindling.protocol.membership.MembershipRules;
  * The rules, keys and machines of a club as {@code kindling init} makes it. The founder's machine runs with the wallet
  * of the first validator; the others join by invitation.
  *
- * <p>With the stall rule {@code operators} two of three administrators must agree, otherwise one.
+ * <p>With the stall rule {@code operators} two of three administrators must agree, and the club has yet to adopt a
+ * treasury; otherwise one decides.
  */
 record Founding(int validators, Voting.Stall stall) {
 
@@ -95,7 +97,7 @@ record Founding(int validators, Voting.Stall stall) {
                         new NetworkSpec.Rules.Stake(),
                         Amount.ZERO,
                         Amount.ZERO,
-                        List.of(new NetworkSpec.Allocation(addressOf(FOUNDER), UNITS)),
+                        allocations(),
                         voting,
                         new MembershipRules(
                                 MembershipRules.Access.PRIVATE,
@@ -103,6 +105,13 @@ record Founding(int validators, Voting.Stall stall) {
                                 admins().size(),
                                 sorted(admins())))
                 .with(new RuleSet(RuleSet.LATEST_VERSION, Duration.ofHours(1).toMillis(), /* quotaBytes= */ 1 << 20));
+    }
+
+    private List<NetworkSpec.Allocation> allocations() {
+        return admins().stream()
+                .map(admin -> new NetworkSpec.Allocation(addressOf(admin), UNITS))
+                .sorted(Comparator.comparing(NetworkSpec.Allocation::owner))
+                .toList();
     }
 
     /** The invitation for the one member with this name. */

@@ -20,6 +20,7 @@ import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.rules.Bookkeeper;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -60,6 +61,7 @@ final class HistoryRun {
     private final FinalBlocks finals;
     private final ClubOperator operator;
     private final Verifiers verifiers;
+    private final BooksCheck books;
 
     HistoryRun(ClubHistory history) {
         Founding founding = new Founding(history.validators(), history.stall());
@@ -71,6 +73,7 @@ final class HistoryRun {
         this.finals = new FinalBlocks(club);
         this.operator = new ClubOperator(club, commands, finals);
         this.verifiers = new Verifiers(club);
+        this.books = new BooksCheck(club, submissions, commands, finals);
         club.simulation().addListener(submissions);
         club.simulation().addListener(finals);
         club.machines()
@@ -135,6 +138,7 @@ final class HistoryRun {
     }
 
     private void pause() {
+        books.collect();
         club.awaitRest(EVENT_SLOTS);
         if (!finals.hasDiverged()) {
             club.running().forEach(verifiers::visit);
@@ -178,6 +182,7 @@ final class HistoryRun {
         List<LabPeer> order = club.from(event.machine());
         LabPeer machine = order.get(0);
         Optional<LabPeer> place = order.stream().filter(SmallClub::runs).findFirst();
+        Optional<Bookkeeper> office = place.map(books::at);
         Runnable action = switch (event.kind()) {
             case SLEEP -> () -> sleepOrWake(machine);
             case OFF -> () -> off(machine);
@@ -203,6 +208,26 @@ final class HistoryRun {
             case LINGER -> () -> club.awaitRest(LINGER_SLOTS);
             case ADVICE -> this::advise;
             case HEAL -> club::heal;
+            case ADOPT -> () -> office.ifPresent(Bookkeeper::adopt);
+            case DEPOSIT -> () -> office.ifPresent(Bookkeeper::deposit);
+            case SPEND -> () -> office.ifPresent(Bookkeeper::spend);
+            case LIMIT -> () -> office.ifPresent(Bookkeeper::limit);
+            case ASK -> () -> office.ifPresent(Bookkeeper::ask);
+            case SPLIT_BILL -> () -> office.ifPresent(Bookkeeper::splitBill);
+            case PAY_REQUEST -> () -> office.ifPresent(Bookkeeper::payRequest);
+            case DECLINE -> () -> office.ifPresent(Bookkeeper::decline);
+            case WITHDRAW -> () -> office.ifPresent(Bookkeeper::withdraw);
+            case ORDER -> () -> office.ifPresent(Bookkeeper::order);
+            case DUES -> () -> office.ifPresent(Bookkeeper::dues);
+            case STOP -> () -> office.ifPresent(Bookkeeper::stop);
+            case COSIGN -> () -> office.ifPresent(Bookkeeper::cosign);
+            case PAY_BACK -> () -> office.ifPresent(Bookkeeper::payBack);
+            case WRITE_OFF -> () -> office.ifPresent(Bookkeeper::writeOff);
+            case CONFIGURE -> () -> office.ifPresent(Bookkeeper::configure);
+            case HAND_OVER -> () -> office.ifPresent(Bookkeeper::handOver);
+            case RECOVER_TREASURY -> () -> office.ifPresent(Bookkeeper::recoverTreasury);
+            case CHOOSE_STALL -> () -> office.ifPresent(at -> at.chooseStall(BooksCheck.PERIOD.toMillis()));
+            case OBJECT -> () -> place.ifPresent(books::objectDuringSleep);
         };
         action.run();
     }
@@ -318,8 +343,11 @@ final class HistoryRun {
         // The first attempt may meet the sign of life of a new validator, which has the same nonce.
         if (!commands.pay(last) && !(converges() && commands.pay(last))) {
             club.fail(ClubProperty.CONVERGENCE, last + " refuses a payment; " + statuses());
-        } else if (converges() && !finals.hasDiverged()) {
-            verifiers.finish(last);
+        } else if (converges()) {
+            if (!finals.hasDiverged()) {
+                verifiers.finish(last);
+            }
+            books.finish(club.from(-1).get(0));
         }
     }
 

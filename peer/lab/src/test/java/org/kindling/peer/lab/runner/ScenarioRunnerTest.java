@@ -110,7 +110,9 @@ final class ScenarioRunnerTest {
                         "miners-upgrade",
                         "join-from-snapshot",
                         "rules-at-random",
-                        "club-for-a-year");
+                        "club-for-a-year",
+                        "books-for-a-year",
+                        "books-for-ten-years");
         assertThat(Scenarios.all()).allSatisfy(scenario -> {
             assertThat(scenario.sentence()).endsWith(".");
             assertThat(Scenarios.find(scenario.name())).contains(scenario);

@@ -50,6 +50,17 @@ final class RulesStory {
     }
 
     @Test
+    void aClubKeepsItsBooksForAYear() {
+        passes("books-for-a-year", 1);
+    }
+
+    @Test
+    @Tag("long")
+    void aClubKeepsItsBooksForTenYears() {
+        passes("books-for-ten-years", 1);
+    }
+
+    @Test
     @Tag("processes")
     void aRestIsNoStall() {
         passes("network-at-rest", 1);

@@ -62,6 +62,11 @@ final class SmallClubsStory {
             a rest does not begin on two equal heads | 4 | WAIT | sleep renew-secret sleep | genuine-proof
             nor on equally heavy branches of two lengths | 4 | WAIT | rename sleep pay | genuine-proof
             links work when the founder is alone again    | 1 | WAIT      | appoint pay demote   | genuine-proof
+            an objection outlasts a sleeping validator    | 1 | WAIT      | object               | objection-in-sleep
+            a chosen stall delays the advice to exclude   | 2 | WAIT      | choose-stall lose    | chosen-stall-awaited
+            dues are collected once after weeks and splits | 2 | OPERATOR | dues split off heal deposit | request-paid
+            a fork keeps debts, orders, votes and removals | 1 | WAIT | spend dues cosign expel fork | fork-compared
+            a wrong clock collects nothing early          | 2 | WAIT      | dues ahead           | request-paid
             """)
     @Tag("processes")
     void aFixedSequenceKeepsAllProperties(
@@ -83,7 +88,11 @@ final class SmallClubsStory {
     @ValueSource(longs = {43, 238, 241, 467, 758, 806, 878, 1062})
     @Tag("processes")
     void seedsThatFoundAFault(long seed) {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed)));
+        ClubHistory drawn = ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed);
+        List<ClubEvent> events =
+                drawn.events().stream().filter(event -> !event.isOfBooks()).toList();
+
+        expectNoFinding(Stream.of(new ClubHistory(drawn.validators(), drawn.stall(), seed, events)));
     }
 
     @Test

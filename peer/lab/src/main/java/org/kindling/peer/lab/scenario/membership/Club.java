@@ -16,7 +16,6 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.rules.RuleCommands;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
@@ -71,7 +70,7 @@ public final class Club {
                         isPrivate ? open.id().hash().bytes() : Bytes.EMPTY,
                         plan.adminsNeeded(),
                         admins(plan).stream().map(KeyPair::publicKey).sorted().toList()));
-        return plan.isSecondFromStart() ? spec.with(RuleCommands.resting(0)) : spec;
+        return spec.with(plan.firstRules());
     }
 
     /** A founder runs with the wallet of a validator, and is an ordinary member by the invitation for founders. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.membership.MembershipRules;
 
 /**
@@ -34,9 +35,11 @@ public record ClubPlan(MembershipRules.Access access, int validators, int admins
         return (admins + 1) / 2;
     }
 
-    /** Whether the network is founded with version 2 of the rules; the others may be upgraded. */
-    boolean isSecondFromStart() {
-        return (validators + admins) % 2 == 0;
+    /** Half of the networks are founded with version 1, the others with 2 or the latest one; they may be upgraded. */
+    RuleSet firstRules() {
+        return (validators + admins) % 2 == 0
+                ? new RuleSet(admins % 2 == 0 ? RuleSet.LATEST_VERSION : RuleSet.SECOND_VERSION, 0)
+                : RuleSet.FIRST;
     }
 
     /** Plans without some steps, the longest omission first; then one with a validator less. */

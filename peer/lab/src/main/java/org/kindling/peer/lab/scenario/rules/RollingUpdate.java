@@ -15,6 +15,7 @@ import org.kindling.peer.lab.scenario.measure.FactCount;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Voting;
 
@@ -22,17 +23,35 @@ public final class RollingUpdate extends Scenario {
     private static final int PAUSE_SLOTS_MAX = 3;
     private static final int FROM_BLOCKS = 60;
 
+    private final RuleSet first;
+
     public RollingUpdate() {
+        this(RuleSet.FIRST);
+    }
+
+    private RollingUpdate(RuleSet first) {
         super(
                 "rolling-update",
                 4,
                 "Under payments an upgrade is approved, and the validators are updated one by one; it takes effect at the stated height without a long pause of finality, and the last validator stops signing until it is updated too.",
                 Voting.Stall.WAIT);
+        this.first = first;
+    }
+
+    /** Odd seeds begin with version 2, and even ones with version 1. */
+    @Override
+    public Scenario drawn(long seed) {
+        return new RollingUpdate(seed % 2 == 0 ? RuleSet.FIRST : new RuleSet(RuleSet.SECOND_VERSION, 0));
+    }
+
+    @Override
+    public NetworkSpec spec(NetworkSpec usual) {
+        return usual.with(first);
     }
 
     @Override
     public PeerPlan founder(PeerPlan usual) {
-        return usual.with(to -> to.rulesVersionMax = RuleSet.FIRST.version());
+        return usual.with(to -> to.rulesVersionMax = first.version());
     }
 
     @Override

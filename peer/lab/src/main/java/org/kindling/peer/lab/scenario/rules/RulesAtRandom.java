@@ -68,7 +68,14 @@ public final class RulesAtRandom extends Scenario {
         return new RulesAtRandom(
                 List.of(Voting.Stall.values()).get(random.nextInt(Voting.Stall.values().length)),
                 random.nextBoolean(),
-                random.nextInt(3) == 0 ? anyRest(random) : RuleSet.FIRST);
+                anyFirstRules(random));
+    }
+
+    private static RuleSet anyFirstRules(SplittableRandom random) {
+        int version = RuleSet.LATEST_VERSION - random.nextInt(RuleSet.LATEST_VERSION);
+        return version == RuleSet.FIRST.version()
+                ? RuleSet.FIRST
+                : new RuleSet(version, anyRest(random).idleMillis());
     }
 
     private static RuleSet anyRest(SplittableRandom random) {

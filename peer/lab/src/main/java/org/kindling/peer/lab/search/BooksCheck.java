@@ -1,0 +1,133 @@
+package org.kindling.peer.lab.search;
+
+import static org.kindling.peer.lab.scenario.membership.Club.view;
+
+import java.time.Duration;
+import java.util.List;
+import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.rules.LedgerAudit;
+import org.kindling.peer.lab.scenario.rules.SimulatedCollector;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.membership.KeyRecovery;
+
+/** The books of a small club: its operations, its collector, the periods for objections, and the audit. */
+final class BooksCheck {
+    /** The stall that the club chooses, and the delay of a recovery to which the owner objects. */
+    static final Duration PERIOD = Duration.ofSeconds(20);
+
+    private static final Duration TREASURY_DELAY = Duration.ofSeconds(4);
+    private static final int SETTLE_SLOTS = 8;
+    private static final int END_SLOTS = 60;
+    private static final KeyPair OWNER = Founding.key("Carl");
+
+    private final SmallClub club;
+    private final Submissions submissions;
+    private final FinalBlocks finals;
+    private final SimulatedCollector collector;
+    private final Bookkeeper.Staff staff;
+
+    BooksCheck(SmallClub club, Submissions submissions, MemberCommands commands, FinalBlocks finals) {
+        this.club = club;
+        this.submissions = submissions;
+        this.finals = finals;
+        this.collector = SimulatedCollector.of(club.simulation());
+        this.staff = new Bookkeeper.Staff(
+                        club.founding().admins(),
+                        List.of(Founding.ANNA, Founding.BOB, Founding.EVE),
+                        commands::keysOfAnna,
+                        TREASURY_DELAY.toMillis(),
+                        club.simulation().random().stream("books"))
+                .using(submissions::submit, at -> club.awaitRest(SETTLE_SLOTS));
+    }
+
+    Bookkeeper at(LabPeer running) {
+        return staff.at(running);
+    }
+
+    void collect() {
+        collector.look();
+    }
+
+    /**
+     * Administrators begin a recovery, all other machines fall asleep, and the owner objects at once. They wake when
+     * the delay has long passed.
+     */
+    void objectDuringSleep(LabPeer at) {
+        Address account = Founding.addressOf(OWNER);
+        Signers own = Signers.of(OWNER.publicKey());
+        Payload objection = new PayloadV2.SetKeys(new AccountKeys(own, PERIOD.toMillis()));
+        submissions.submit(at, OWNER, objection);
+        club.awaitRest(SETTLE_SLOTS);
+        KeyRecovery.Content content = new KeyRecovery.Content(
+                club.spec().id(),
+                OWNER.publicKey(),
+                view(at).keys(account).map(KeyStatus::sequence).orElse(0L),
+                Signers.of(Founding.key("stranger").publicKey()));
+        submissions.submit(
+                at,
+                Founding.FOUNDER,
+                new PayloadV2.RecoverKeys(
+                        new KeyRecovery(content, Club.approvals(club.founding().admins(), content::sign))));
+        boolean isSound = club.await(() -> hasRecovery(at, account), SETTLE_SLOTS)
+                && club.isWhole()
+                && club.isLinked()
+                && club.running().stream().allMatch(any -> view(any).remedies().isEmpty() && !club.hasWrongClock(any));
+        List<LabPeer> others =
+                club.running().stream().filter(other -> !other.equals(at)).toList();
+        others.forEach(club::suspend);
+        boolean isAccepted = submissions.submit(at, OWNER, objection);
+        club.simulation().run(PERIOD.multipliedBy(3).dividedBy(2));
+        others.forEach(club::start);
+        club.awaitRest(END_SLOTS);
+        if (isSound && isAccepted && !finals.hasDiverged()) {
+            club.count("objection-in-sleep");
+            club.running().stream()
+                    .filter(any -> view(any).keys(account).stream()
+                            .anyMatch(status -> !status.keys().signers().equals(own)))
+                    .forEach(any -> club.fail(ClubProperty.OBJECTION, "a timely objection is lost at " + any));
+        }
+    }
+
+    private static boolean hasRecovery(LabPeer at, Address account) {
+        return view(at).keys(account).flatMap(KeyStatus::recovery).isPresent();
+    }
+
+    /** In a club whose peers agree: short recoveries end, what is due is collected, and the audit finds nothing. */
+    void finish(LabPeer at) {
+        Address treasury = Founding.addressOf(Founding.FOUNDER);
+        boolean isShort = view(at).keys(treasury)
+                .filter(status -> status.keys().recoveryMillis() > 0)
+                .isPresent();
+        if (isShort && !club.await(() -> !hasRecovery(at, treasury), END_SLOTS)) {
+            club.fail(ClubProperty.OBJECTION, "a recovery does not end in a network that runs");
+        }
+        if (view(at).history().hasGap()) {
+            return;
+        }
+        long now = club.simulation().now().toEpochMilli();
+        collect();
+        if (!audit(at).uncollected(now).isEmpty()
+                && !club.await(() -> audit(at).uncollected(now).isEmpty(), END_SLOTS)) {
+            club.fail(ClubProperty.BOOKS, "a due period is not collected, although the payer has the funds");
+        }
+        LedgerAudit audit = audit(at);
+        audit.findings(view(at)).forEach(finding -> club.fail(ClubProperty.BOOKS, finding));
+        if (audit.paid() > 0) {
+            club.count("request-paid");
+        }
+    }
+
+    private LedgerAudit audit(LabPeer at) {
+        LedgerAudit audit = new LedgerAudit(club.spec(), club.simulation().peers());
+        audit.read(view(at), view(at).head().height());
+        return audit;
+    }
+}

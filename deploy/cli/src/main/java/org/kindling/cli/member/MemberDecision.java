@@ -263,6 +263,9 @@ final class MemberDecision {
         if (isPossible) {
             objections.requireSequence(content.sequence());
             new Effects(roster, prediction).ofDecision(isOwnPeer(prediction)).forEach(printer::message);
+            if (prediction.role().isEmpty()) {
+                new HeldKeys(roster, peer).warnings(prediction.key()).forEach(printer::message);
+            }
         }
         if (objection.isPresent() && isPossible && isForced) {
             printer.message("warning: " + objection.get() + "; --force overrides this");

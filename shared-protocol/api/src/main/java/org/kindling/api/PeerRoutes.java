@@ -94,7 +94,8 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, StakeAnswer> STAKE =
             get("/v1/stakes/{address}/{validator}", StakeAnswer.class, "partial");
 
-    public static final ApiRoute<Void, MembersAnswer> MEMBERS = get("/v1/members", MembersAnswer.class, "partial");
+    public static final ApiRoute<Void, MembersAnswer> MEMBERS =
+            get("/v1/members", MembersAnswer.class, "partial", "with");
 
     public static final ApiRoute<Void, MemberAnswer> MEMBER = get("/v1/members/{key}", MemberAnswer.class);
 

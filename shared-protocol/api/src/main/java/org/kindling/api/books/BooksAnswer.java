@@ -11,6 +11,7 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param privateDebts whether a member's phone reads only its own account
  * @param stallMillis for how long nothing must have become final before validators can be excluded; 0 for the default
  * @param blockBytes the most bytes of transactions in a block
+ * @param restricted true if debts are private and this reader sees only its own accounts; otherwise absent
  */
 public record BooksAnswer(
         boolean available,
@@ -18,7 +19,8 @@ public record BooksAnswer(
         long creditLimit,
         boolean privateDebts,
         long stallMillis,
-        long blockBytes) {
+        long blockBytes,
+        Optional<Boolean> restricted) {
     /**
      * @param key the first key of its account
      * @param owedToMembers the sum of all other balances

@@ -113,6 +113,29 @@ public record MemberAnswer(
         return with(presence, Optional.of(true));
     }
 
+    /** Without what it owns, owes, may owe and has written. */
+    public MemberAnswer withoutAmounts() {
+        Optional<Long> none = Optional.empty();
+        return new MemberAnswer(
+                key,
+                node,
+                address,
+                role,
+                changes,
+                admitted,
+                withdrawn,
+                presence,
+                provenance,
+                awaited,
+                noticeDue,
+                none,
+                none,
+                machine,
+                none,
+                none,
+                treasury);
+    }
+
     private MemberAnswer with(Optional<Presence> otherPresence, Optional<Boolean> isMachine) {
         return new MemberAnswer(
                 key,

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -112,12 +113,21 @@ public final class VerifiedClient {
         return Objects.requireNonNull(trust.get());
     }
 
-    /** The final balance and nonce. */
+    /** Debts, limits and requests. */
+    public VerifiedBooks books() {
+        return new VerifiedBooks(this, peers);
+    }
+
+    /** The final balance and nonce. The balance is 0 while the account owes; see {@link VerifiedBooks#balance}. */
     public Account account(Address address) throws IOException {
-        return peers.any(
-                TIMEOUT,
-                peer -> Objects.requireNonNull(
-                        prove(peer, List.of(address), List.of()).accounts().get(address)));
+        return Objects.requireNonNull(accounts(List.of(address)).get(address));
+    }
+
+    /** All as of one block. */
+    Map<Address, Account> accounts(List<Address> addresses) throws IOException {
+        return addresses.isEmpty()
+                ? Map.of()
+                : peers.any(TIMEOUT, peer -> prove(peer, addresses, List.of()).accounts());
     }
 
     /** Empty if the peer does not prove it final; that it is absent is not proven. */

@@ -39,15 +39,19 @@ public final class ReadAccess {
         return credential.isPresent() ? view.joinFault(signer, credential.get()) : Optional.of(Fault.NOT_A_MEMBER);
     }
 
-    /** The keys of a pending recovery count, because the administrators have named them. */
     private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {
         StateView state = view::account;
         return (state.member(account).role().isPresent() || state.isTreasury(account))
-                && view.keys(Address.of(account))
-                        .map(status -> Stream.concat(
-                                        Stream.of(status.keys().signers()),
-                                        status.recovery().map(KeyStatus.Pending::signers).stream())
-                                .anyMatch(signers -> signers.keys().contains(signer)))
-                        .orElse(signer.equals(account));
+                && signsFor(view, account, signer);
+    }
+
+    /** The keys of a pending recovery count, because the administrators have named them. */
+    public static boolean signsFor(PeerView view, PublicKey account, PublicKey signer) {
+        return view.keys(Address.of(account))
+                .map(status -> Stream.concat(
+                                Stream.of(status.keys().signers()),
+                                status.recovery().map(KeyStatus.Pending::signers).stream())
+                        .anyMatch(signers -> signers.keys().contains(signer)))
+                .orElse(signer.equals(account));
     }
 }

@@ -13,6 +13,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
@@ -28,6 +29,7 @@ import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.ActivityRecorder;
 import org.kindling.peer.shell.api.route.BanRoutes;
 import org.kindling.peer.shell.api.route.BooksRoutes;
@@ -95,12 +97,14 @@ final class Routes {
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
         changes(changes, new BanRoutes(peer));
+        SubmissionRoutes submissions = new SubmissionRoutes(peer);
         // The status page submits no transactions, because it has no keys; pages of allowed origins may have.
-        route(PeerRoutes.SUBMIT, gate::admitChange).handler(new SubmissionRoutes(peer)::submit);
+        route(PeerRoutes.SUBMIT, gate::admitChange).handler(context -> submissions.submit(context, Visibility.ALL));
         probes();
         route(PeerRoutes.EVENTS).handler(events::open);
         route(PeerRoutes.FINAL_EVENTS)
-                .handler(context -> finalStreams.open(context, () -> Future.succeededFuture(true)));
+                .handler(context ->
+                        finalStreams.open(context, () -> Future.succeededFuture(Optional.of(Visibility.ALL))));
         proofs(new ProofRoutes(peer));
         route(PeerRoutes.DESCRIPTION).handler(StaticDocument.description()::answer);
         route(PeerRoutes.PAGE).handler(StaticDocument.status()::answer);
@@ -172,7 +176,7 @@ final class Routes {
     }
 
     private void proofs(ProofRoutes proofs) {
-        serve(PeerRoutes.PROOF, proofs::proof);
+        serve(PeerRoutes.PROOF, context -> proofs.proof(context, Visibility.ALL));
         serve(PeerRoutes.WALLETS, context -> proofs.walletsForOperator());
     }
 
@@ -183,10 +187,10 @@ final class Routes {
     }
 
     private void books(BooksRoutes books) {
-        serve(PeerRoutes.BOOKS, context -> books.books());
-        serve(PeerRoutes.SETTING, books::setting);
-        serve(PeerRoutes.REQUESTS, books::requests);
-        serve(PeerRoutes.REQUEST, books::request);
+        serve(PeerRoutes.BOOKS, context -> books.books(Visibility.ALL));
+        serve(PeerRoutes.SETTING, context -> books.setting(context, Visibility.ALL));
+        serve(PeerRoutes.REQUESTS, context -> books.requests(context, Visibility.ALL));
+        serve(PeerRoutes.REQUEST, context -> books.request(context, Visibility.ALL));
     }
 
     private void statements(StatementRoutes statements) {

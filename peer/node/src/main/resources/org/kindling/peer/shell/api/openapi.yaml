@@ -218,7 +218,7 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
   /v1/members:
-    get: {operationId: members, summary: "Present and former members of a network with members, in the order in which they joined", parameters: [{$ref: "#/components/parameters/Partial"}], responses: {"200": {description: "Members", content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}, "400": {$ref: "#/components/responses/Problem"}, "503": {$ref: "#/components/responses/Problem"}}}
+    get: {operationId: members, summary: "Present and former members of a network with members, in the order in which they joined", parameters: [{$ref: "#/components/parameters/Partial"}, {name: with, in: query, description: "While debts are private, a plain member gets only its own accounts; `books` adds the others, without amounts", schema: {type: string}}], responses: {"200": {description: "Members", content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}, "400": {$ref: "#/components/responses/Problem"}, "503": {$ref: "#/components/responses/Problem"}}}
   /v1/members/{key}:
     get:
       operationId: member
@@ -1434,6 +1434,7 @@ components:
       required: [available, creditLimit, privateDebts, stallMillis, blockBytes]
       properties:
         available: {type: boolean, description: "false before version 3 of the rules"}
+        restricted: {type: boolean, description: "true if debts are private and this session reads only its own accounts; otherwise absent"}
         treasury:
           type: object
           required: [address, key, owedToMembers, owedByMembers, circulating, recoveryMillis]

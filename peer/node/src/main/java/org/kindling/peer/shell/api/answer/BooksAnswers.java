@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Setting;
 public final class BooksAnswers {
     private BooksAnswers() {}
 
-    public static BooksAnswer books(PeerView view) {
+    public static BooksAnswer books(PeerView view, boolean isRestricted) {
         StateView state = view::account;
         return new BooksAnswer(
                 state.has(Feature.BOOKS),
@@ -35,7 +35,8 @@ public final class BooksAnswers {
                 state.setting(Setting.CREDIT_LIMIT, Optional.empty()).orElse(0),
                 state.areDebtsPrivate(),
                 state.stallMillis(),
-                state.blockBytesMax());
+                state.blockBytesMax(),
+                Optional.of(true).filter(any -> isRestricted));
     }
 
     private static BooksAnswer.Treasury treasury(NetworkSpec spec, StateView state, PublicKey key) {

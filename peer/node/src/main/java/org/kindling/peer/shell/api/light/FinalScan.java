@@ -9,6 +9,7 @@ import java.util.Set;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.peer.shell.api.answer.LedgerAnswers;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.index.HistoryLines;
 import org.kindling.protocol.ledger.Address;
@@ -32,7 +33,7 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
     record Batch(List<FinalEvent> events, Cursor end) {}
 
     /** @param last the last final block, which the index must contain */
-    Optional<Batch> read(Index index, Cursor after, long last) {
+    Optional<Batch> read(Index index, Cursor after, long last, Visibility visibility) {
         List<FinalEvent> events = new ArrayList<>();
         Cursor end = after;
         for (int blocks = 0; blocks < BLOCKS_MAX && end.nextHeight() <= last; blocks++) {
@@ -50,7 +51,7 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
             List<Transaction> transactions = block.get().transactions();
             for (int i = 0; i < transactions.size(); i++) {
                 Cursor at = new Cursor(height, i);
-                if (at.isAfter(after) && selects(transactions.get(i))) {
+                if (at.isAfter(after) && selects(transactions.get(i), visibility)) {
                     events.add(event(at, block.get(), transactions.get(i)));
                     if (events.size() == EVENTS_MAX) {
                         return Optional.of(new Batch(events, at));
@@ -79,11 +80,14 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
         return addresses.isEmpty() ? !touched.isEmpty() : addresses.stream().anyMatch(touched::contains);
     }
 
-    private boolean selects(Transaction transaction) {
+    private boolean selects(Transaction transaction, Visibility visibility) {
+        Set<Address> touched = HistoryLines.addresses(transaction);
         return (kinds.isEmpty()
                         || kinds.contains(FinalEvent.Kind.of(transaction.body().payload())))
                 && known.include(transaction)
-                && concerns(HistoryLines.addresses(transaction));
+                && concerns(touched)
+                && touched.stream().anyMatch(visibility::shows)
+                && visibility.shows(transaction);
     }
 
     private FinalEvent event(Cursor at, Block block, Transaction transaction) {

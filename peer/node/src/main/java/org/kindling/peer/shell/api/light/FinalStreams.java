@@ -28,9 +28,11 @@ import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 
 /**
@@ -68,15 +70,19 @@ public final class FinalStreams {
         private final HttpConnection connection;
         private final HttpServerResponse response;
         private final FinalScan scan;
-        private final Supplier<Future<Boolean>> isAdmitted;
+        private final Supplier<Future<Optional<Visibility>>> visibility;
         private Cursor cursor;
         private boolean hasPosition;
 
-        Reader(RoutingContext context, FinalScan scan, Supplier<Future<Boolean>> isAdmitted, Cursor cursor) {
+        Reader(
+                RoutingContext context,
+                FinalScan scan,
+                Supplier<Future<Optional<Visibility>>> visibility,
+                Cursor cursor) {
             this.connection = context.request().connection();
             this.response = context.response();
             this.scan = scan;
-            this.isAdmitted = isAdmitted;
+            this.visibility = visibility;
             this.cursor = cursor;
         }
     }
@@ -94,11 +100,16 @@ public final class FinalStreams {
         this.keepAlive = vertx.setPeriodic(KEEP_ALIVE_MILLIS, timer -> loop.runOnContext(now -> keepAlive()));
     }
 
-    /** @param isAdmitted asked before each batch, so that the stream of a removed member ends */
-    public void open(RoutingContext context, Supplier<Future<Boolean>> isAdmitted) {
+    /** The addresses to which a request narrows its stream. */
+    public List<Address> addresses(RoutingContext context) {
+        return Parameters.addresses(context, "address", peer.spec().addressPrefix(), ADDRESSES_MAX);
+    }
+
+    /** @param visibility asked before each batch, so that the stream follows roles and settings; empty ends it */
+    public void open(RoutingContext context, Supplier<Future<Optional<Visibility>>> visibility) {
         FinalScan scan = new FinalScan(
                 new LedgerAnswers(peer.spec()),
-                Set.copyOf(Parameters.addresses(context, "address", peer.spec().addressPrefix(), ADDRESSES_MAX)),
+                Set.copyOf(addresses(context)),
                 Parameters.words(context, "kind").stream()
                         .map(FinalStreams::kind)
                         .collect(Collectors.toSet()),
@@ -124,7 +135,7 @@ public final class FinalStreams {
                 .onFailure(error -> ApiReply.failure(context, error))
                 .onSuccess(now -> {
                     finalised(now);
-                    start(context, new Reader(context, scan, isAdmitted, after.orElse(Cursor.endOf(now.height()))));
+                    start(context, new Reader(context, scan, visibility, after.orElse(Cursor.endOf(now.height()))));
                 });
     }
 
@@ -231,14 +242,15 @@ public final class FinalStreams {
             return Future.succeededFuture(true);
         }
         Cursor after = reader.cursor;
-        return reader.isAdmitted
+        return reader.visibility
                 .get()
-                .compose(isAdmitted -> {
-                    if (!isAdmitted) {
+                .compose(visibility -> {
+                    if (visibility.isEmpty()) {
                         remove(reader);
                         reader.response.end();
+                        return Future.succeededFuture(Optional.of(new FinalScan.Batch(List.of(), after)));
                     }
-                    return ask(until, index -> reader.scan.read(index, after, until.height()));
+                    return ask(until, index -> reader.scan.read(index, after, until.height(), visibility.get()));
                 })
                 .otherwise(Optional.empty())
                 .map(batch -> {

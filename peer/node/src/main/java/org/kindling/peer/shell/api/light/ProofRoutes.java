@@ -4,11 +4,13 @@ import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.WalletUrl;
@@ -16,6 +18,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Inclusion;
 import org.kindling.protocol.proof.LedgerProof;
@@ -37,10 +40,9 @@ public final class ProofRoutes {
         this.charter = Charter.of(peer.spec());
     }
 
-    /** Transactions that are not final here, or that the client cannot decode, are left out. */
-    public Future<byte[]> proof(RoutingContext context) {
-        List<Address> accounts =
-                Parameters.addresses(context, "accounts", charter.rules().addressPrefix(), LedgerProof.ACCOUNTS_MAX);
+    /** Transactions that are not final here, or that the client cannot decode or may not see, are left out. */
+    public Future<byte[]> proof(RoutingContext context, Visibility visibility) {
+        List<Address> accounts = accounts(context);
         List<Hash> transactions = Parameters.hashes(context, "transactions", LedgerProof.TRANSACTIONS_MAX);
         ProofRequest request = new ProofRequest(
                 Parameters.height(context, "since")
@@ -49,13 +51,19 @@ public final class ProofRoutes {
                 Parameters.hashes(context, "electorate", 1).stream().findFirst(),
                 Parameters.words(context, "with").contains("evidence"));
         KnownPayloads known = KnownPayloads.of(context);
+        Predicate<Transaction> isSent = transaction -> known.include(transaction) && visibility.shows(transaction);
         return peer.ask(view -> view.prove(accounts).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
-                .compose(state -> completed(state, request, transactions, known))
+                .compose(state -> completed(state, request, transactions, isSent))
                 .map(ProofCodec::encode);
     }
 
+    /** The addresses that a request wants proven. */
+    public List<Address> accounts(RoutingContext context) {
+        return Parameters.addresses(context, "accounts", charter.rules().addressPrefix(), LedgerProof.ACCOUNTS_MAX);
+    }
+
     private Future<LedgerProof> completed(
-            LedgerProof state, ProofRequest request, List<Hash> transactions, KnownPayloads known) {
+            LedgerProof state, ProofRequest request, List<Hash> transactions, Predicate<Transaction> isSent) {
         Optional<Charter> sent =
                 Optional.of(charter).filter(any -> request.electorate().isEmpty());
         LedgerProof bare = state.with(sent, List.of(), List.of());
@@ -75,7 +83,7 @@ public final class ProofRoutes {
                                         changed.map(finality -> StepSelection.of(
                                                         charter, request, index.steps(request.since()), finality))
                                                 .orElse(List.of()),
-                                        inclusions(index, transactions, known, last.height()))))
+                                        inclusions(index, transactions, isSent, last.height()))))
                 .compose(answer -> answer.value()
                         .or(() -> Optional.of(bare).filter(any -> opensLink))
                         .map(Future::succeededFuture)
@@ -84,11 +92,11 @@ public final class ProofRoutes {
                         })));
     }
 
-    private static List<Inclusion> inclusions(Index index, List<Hash> ids, KnownPayloads known, Height last) {
+    private static List<Inclusion> inclusions(Index index, List<Hash> ids, Predicate<Transaction> isSent, Height last) {
         return ids.stream()
                 .flatMap(id -> index
                         .transaction(id)
-                        .filter(location -> known.include(location.transaction()))
+                        .filter(location -> isSent.test(location.transaction()))
                         .flatMap(location -> index.inclusion(location.position(), last))
                         .stream())
                 .toList();

@@ -37,6 +37,15 @@ public enum ApiError {
             detail -> new Problem(409, "private-network", "The network is private", detail),
             "the rules of this network are secret; an administrator invites new members: kindling invite create"),
 
+    PRIVATE_DEBTS(
+            detail -> new Problem(403, "private-debts", "Debts are private", detail),
+            "in this club a member reads only its own accounts and the totals; ask the treasurer"),
+    FOREIGN_TRANSACTION(
+            detail -> new Problem(422, "private-debts", "Debts are private", detail),
+            "in this club a member sends only for its own accounts and requests; use one of the account's present keys"),
+    TOO_MANY_KEYS(
+            detail -> new Problem(403, "private-debts", "Debts are private", detail),
+            "this invitation was opened in too many wallets; ask an administrator for a new one"),
     TIME_DIFFERS(
             detail -> new Problem(409, "time-differs", "The peer has another date", detail),
             "the time of this peer is %s; nothing was confirmed; if that is wrong, correct the clock of its machine and restart the peer"),

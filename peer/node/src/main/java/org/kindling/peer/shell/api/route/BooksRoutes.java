@@ -17,7 +17,9 @@ import org.kindling.peer.shell.api.answer.BooksAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.books.IndexedRequests;
+import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -35,11 +37,11 @@ public final class BooksRoutes {
         this.peer = peer;
     }
 
-    public Future<BooksAnswer> books() {
-        return peer.ask(BooksAnswers::books);
+    public Future<BooksAnswer> books(Visibility visibility) {
+        return peer.ask(view -> BooksAnswers.books(view, visibility.isRestricted()));
     }
 
-    public Future<SettingAnswer> setting(RoutingContext context) {
+    public Future<SettingAnswer> setting(RoutingContext context, Visibility visibility) {
         List<String> names = Arrays.stream(Setting.values()).map(Slug::of).toList();
         int position = names.indexOf(context.pathParam("name"));
         if (position < 0) {
@@ -51,17 +53,21 @@ public final class BooksRoutes {
         if (member.isEmpty() && setting == Setting.TREASURY) {
             throw Parameters.bad("member", "member is required: the key of an account; /v1/books names the treasury");
         }
+        if (setting != Setting.TREASURY) {
+            member.map(Address::of).ifPresent(visibility::require);
+        }
         return peer.ask(view -> BooksAnswers.setting(view, setting, member));
     }
 
     /** Those in which the account of the query is payer or payee; without one, all. */
-    public Future<RequestsAnswer> requests(RoutingContext context) {
+    public Future<RequestsAnswer> requests(RoutingContext context, Visibility visibility) {
         List<Address> account =
                 Parameters.addresses(context, "account", peer.spec().addressPrefix(), 1);
+        account.forEach(visibility::require);
         boolean isOnlyAlive = Parameters.flag(context, "alive");
         List<Hash> before = Parameters.hashes(context, "before", 1);
         int count = Parameters.count(context, COUNT_MAX);
-        return IndexAnswer.complete(peer, requests::in, (view, read) -> {
+        return IndexAnswer.complete(peer, index -> shown(index, visibility), (view, read) -> {
             List<RequestRegister.Entry> all = read.value();
             int end = before.isEmpty() ? all.size() : position(all, before.get(0));
             StateView state = view::account;
@@ -85,13 +91,22 @@ public final class BooksRoutes {
         });
     }
 
-    public Future<RequestAnswer> request(RoutingContext context) {
+    public Future<RequestAnswer> request(RoutingContext context, Visibility visibility) {
         Hash id = Parameters.hash(context, "id", "the id of a request");
         return IndexAnswer.complete(
                 peer,
-                requests::in,
+                index -> shown(index, visibility),
                 (view, read) -> BooksAnswers.request(
                         view, read.value().get(position(read.value(), id)), System.currentTimeMillis()));
+    }
+
+    private List<RequestRegister.Entry> shown(Index index, Visibility visibility) {
+        List<RequestRegister.Entry> all = requests.in(index);
+        return visibility.isRestricted()
+                ? all.stream()
+                        .filter(entry -> visibility.shows(entry.request()))
+                        .toList()
+                : all;
     }
 
     private static int position(List<RequestRegister.Entry> all, Hash id) {

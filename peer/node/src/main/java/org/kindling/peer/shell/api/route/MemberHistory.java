@@ -151,6 +151,10 @@ final class MemberHistory {
                         Optional.of(origin), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
+    List<PublicKey> keys() {
+        return List.copyOf(origins.keySet());
+    }
+
     List<MemberAnswer> members(PeerView view) {
         People people = new People(
                 view.spec().name(),

@@ -36,6 +36,7 @@ import org.kindling.peer.shell.api.answer.TransactionLookup;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryFilter;
 import org.kindling.protocol.crypto.Hash;
@@ -237,10 +238,15 @@ public final class ReadHandlers {
 
     /** Pending here, or in a block. */
     public Future<TransactionAnswer> transaction(RoutingContext context) {
+        return transaction(context, Visibility.ALL);
+    }
+
+    /** A hidden transaction is unknown. */
+    public Future<TransactionAnswer> transaction(RoutingContext context, Visibility visibility) {
         Hash id = Parameters.hash(context, "id", "a transaction id");
         Set<String> wait = Parameters.words(context, "wait");
         if (wait.isEmpty()) {
-            return transaction(id);
+            return transaction(id, visibility);
         }
         if (!wait.equals(Set.of("final"))) {
             throw Parameters.bad("wait", "the only value of wait is final");
@@ -248,7 +254,7 @@ public final class ReadHandlers {
         if (!peer.spec().voting().isOn()) {
             throw ApiError.NO_FINALITY.rejection();
         }
-        return FinalWait.of(peer, context.vertx().getOrCreateContext(), () -> transaction(id));
+        return FinalWait.of(peer, context.vertx().getOrCreateContext(), () -> transaction(id, visibility));
     }
 
     /** The first notarisations of a document that are in blocks. */
@@ -257,14 +263,15 @@ public final class ReadHandlers {
         return IndexAnswer.complete(
                         peer, index -> index.notarisations(document, NOTARISATIONS_MAX), (view, found) -> found.value())
                 .compose(found -> Future.all(found.stream()
-                        .map(location -> transaction(location.transaction().id()))
+                        .map(location -> transaction(location.transaction().id(), Visibility.ALL))
                         .toList()))
                 .map(all -> new NotarisationsAnswer(document, all.list()));
     }
 
-    private Future<TransactionAnswer> transaction(Hash id) {
+    private Future<TransactionAnswer> transaction(Hash id, Visibility visibility) {
         return lookup.of(id)
-                .map(found -> found.orElseThrow(() -> ApiError.UNKNOWN_TRANSACTION.rejection(id.hex())))
+                .map(found -> found.filter(status -> status.known().stream().allMatch(visibility::shows))
+                        .orElseThrow(() -> ApiError.UNKNOWN_TRANSACTION.rejection(id.hex())))
                 .compose(found ->
                         references.of(found).map(reference -> ledger.status(found, reference, finalityTimes::of)));
     }

@@ -26,6 +26,7 @@ import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -74,13 +75,13 @@ public final class SubmissionRoutes {
      * Responds once the transactions are on disk here and being sent (LOGGED), never before: with 202 to a single one,
      * with an array of answers to an array.
      */
-    public void submit(RoutingContext context) {
+    public void submit(RoutingContext context, Visibility visibility) {
         Object body = Parameters.json(context);
         if (body instanceof JsonArray items) {
-            submitAll(context, items);
+            submitAll(context, items, visibility);
             return;
         }
-        submit(context, List.of(body)).onSuccess(answers -> {
+        submit(context, List.of(body), visibility).onSuccess(answers -> {
             Answer answer = answers.get(0);
             if (answer instanceof Answer.Taken taken) {
                 ApiReply.json(context, taken.status(), taken.answer());
@@ -90,14 +91,14 @@ public final class SubmissionRoutes {
         });
     }
 
-    private void submitAll(RoutingContext context, JsonArray items) {
+    private void submitAll(RoutingContext context, JsonArray items, Visibility visibility) {
         if (items.isEmpty() || items.size() > SubmitAllRequest.TRANSACTIONS_MAX) {
             throw Parameters.badBody("an array has from 1 to " + SubmitAllRequest.TRANSACTIONS_MAX + " elements: send ["
                     + FORM + ", ...]");
         }
         List<@Nullable Object> values = new ArrayList<>(items.size());
         items.forEach(values::add);
-        submit(context, values)
+        submit(context, values, visibility)
                 .onSuccess(answers -> ApiReply.json(
                         context,
                         200,
@@ -112,10 +113,10 @@ public final class SubmissionRoutes {
     }
 
     /** The answers in the same order. Never fails. */
-    private Future<List<Answer>> submit(RoutingContext context, List<@Nullable Object> items) {
+    private Future<List<Answer>> submit(RoutingContext context, List<@Nullable Object> items, Visibility visibility) {
         LookupTurns lookups = new LookupTurns(lookup, context.response());
         List<Submission> all =
-                items.stream().map(item -> submitOne(item, lookups)).toList();
+                items.stream().map(item -> submitOne(item, lookups, visibility)).toList();
         // Future.timeout would run on a thread of its own, because a join has no context.
         Promise<Void> ended = Promise.promise();
         long timer = context.vertx().setTimer(SETTLING_MILLIS, late -> ended.tryComplete());
@@ -126,9 +127,12 @@ public final class SubmissionRoutes {
         });
     }
 
-    private Submission submitOne(@Nullable Object item, LookupTurns lookups) {
+    private Submission submitOne(@Nullable Object item, LookupTurns lookups, Visibility visibility) {
         try {
             Transaction transaction = transaction(item);
+            if (!visibility.letsSubmit(transaction)) {
+                throw ApiError.FOREIGN_TRANSACTION.rejection();
+            }
             return new Submission(
                     transaction.id(),
                     peer.submit(transaction)

@@ -8,7 +8,10 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
@@ -23,13 +26,17 @@ import org.kindling.http.StandardHeaders;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
+import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
+import org.kindling.protocol.ledger.Address;
 
 /**
  * The routes of the public listener, each with its price in the points of {@link ClientLimits}.
@@ -48,11 +55,15 @@ final class PublicRoutes {
     /** About four ids of transactions. */
     private static final double URI_CHARACTERS_PER_POINT = 256;
 
+    private static final String VISIBILITY = "visibility";
+
     private final Router router;
     private final PathMethods paths;
     private final ClientLimits limits;
     private final WalletSessions sessions;
     private final FinalityTimes finalityTimes;
+    private final PrivateDebts debts;
+    private final String addressPrefix;
 
     PublicRoutes(Vertx vertx, PeerAccess peer, ClientLimits limits, WalletSessions sessions, FinalStreams streams) {
         this.router = Router.router(vertx);
@@ -60,39 +71,29 @@ final class PublicRoutes {
         this.limits = limits;
         this.sessions = sessions;
         this.finalityTimes = new FinalityTimes(peer);
+        this.debts = new PrivateDebts(peer);
+        this.addressPrefix = peer.spec().addressPrefix();
         router.route().handler(this::admitAny).failureHandler(ApiHttp::ignoreClosed);
         router.get().method(HttpMethod.HEAD).handler(new WalletPage()::answer);
-        serve(SessionRoutes.CHALLENGE, FILE, context -> Future.succeededFuture(sessions.challenge()));
-        serve(SessionRoutes.SIGN_IN, FROM_MEMORY, sessions::signIn);
+        serveAnyone(SessionRoutes.CHALLENGE, FILE, context -> Future.succeededFuture(sessions.challenge()));
+        serveAnyone(SessionRoutes.SIGN_IN, FROM_MEMORY, sessions::signIn);
         router.route("/v1/*").handler(this::admitMember);
         reads(new ReadHandlers(peer, finalityTimes));
-        MemberRoutes members = new MemberRoutes(peer);
-        serve(
-                PeerRoutes.MEMBERS,
-                FROM_DISK * FROM_DISK,
-                context -> members.members(context).map(MembersAnswer::withoutPresence));
-        serve(PeerRoutes.MEMBER, FROM_MEMORY, context -> members.member(context).map(MemberAnswer::withoutPresence));
-        serve(
-                PeerRoutes.FORECAST,
-                FROM_MEMORY,
-                context -> members.forecast(context).map(ForecastAnswer::withoutPresence));
-        BooksRoutes books = new BooksRoutes(peer);
-        serve(PeerRoutes.BOOKS, FROM_MEMORY, context -> books.books());
-        serve(PeerRoutes.SETTING, FROM_MEMORY, books::setting);
-        serve(PeerRoutes.REQUESTS, FROM_DISK, books::requests);
-        serve(PeerRoutes.REQUEST, FROM_DISK, books::request);
-        StatementRoutes statements = new StatementRoutes(peer);
-        serve(PeerRoutes.STATEMENT, FROM_DISK * FROM_DISK, statements::statement);
-        serve(PeerRoutes.STATEMENT_CSV, FROM_DISK * FROM_DISK, statements::csv);
-        serve(PeerRoutes.STATEMENT_JOURNAL, FROM_DISK * FROM_DISK, statements::journal);
-        ProofRoutes proofs = new ProofRoutes(peer);
-        WalletClocks clocks = new WalletClocks(vertx, peer);
-        serve(PeerRoutes.PROOF, FROM_MEMORY, context -> clocks.confirm(context).compose(done -> proofs.proof(context)));
-        serve(PeerRoutes.WALLETS, FROM_MEMORY, context -> proofs.wallets());
-        route(PeerRoutes.SUBMIT, FROM_MEMORY).handler(new SubmissionRoutes(peer)::submit);
-        route(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {
+        members(new MemberRoutes(peer));
+        books(new BooksRoutes(peer));
+        statements(new StatementRoutes(peer));
+        proofs(new ProofRoutes(peer), new WalletClocks(vertx, peer));
+        SubmissionRoutes submissions = new SubmissionRoutes(peer);
+        forMembers(PeerRoutes.SUBMIT, FROM_MEMORY).handler(context -> submissions.submit(context, visibility(context)));
+        forMembers(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {
+            streams.addresses(context).forEach(visibility(context)::require);
             Optional<WalletSessions.Session> session = sessions.of(context.request());
-            streams.open(context, () -> isAdmitted(session));
+            streams.open(
+                    context,
+                    () -> isAdmitted(session)
+                            .compose(isAdmitted -> isAdmitted
+                                    ? visibility(session).map(Optional::of)
+                                    : Future.succeededFuture(Optional.empty())));
         });
         paths.answerOthers();
         ApiReply.problems(router, BODY_BYTES_MAX);
@@ -107,12 +108,91 @@ final class PublicRoutes {
     }
 
     private void reads(ReadHandlers reads) {
-        serve(PeerRoutes.NETWORK, FROM_MEMORY, context -> reads.network());
-        serve(PeerRoutes.HEAD, FROM_MEMORY, context -> reads.head());
-        serve(PeerRoutes.ACCOUNT, FROM_MEMORY, reads::account);
-        serve(PeerRoutes.TRANSACTION, FROM_DISK, reads::transaction);
-        serve(PeerRoutes.HISTORY, FROM_DISK, reads::history);
-        serve(PeerRoutes.NOTARISATIONS, FROM_DISK, reads::notarisations);
+        serveMembers(PeerRoutes.NETWORK, FROM_MEMORY, (context, any) -> reads.network());
+        serveMembers(PeerRoutes.HEAD, FROM_MEMORY, (context, any) -> reads.head());
+        serveMembers(PeerRoutes.NOTARISATIONS, FROM_DISK, (context, any) -> reads.notarisations(context));
+        serveMembers(PeerRoutes.TRANSACTION, FROM_DISK, reads::transaction);
+        serveMembers(
+                PeerRoutes.ACCOUNT,
+                FROM_MEMORY,
+                (context, visibility) -> visibility.shows(account(context))
+                        ? reads.account(context)
+                        : debts.requireTreasury(account(context)).compose(done -> reads.account(context)));
+        serveMembers(PeerRoutes.HISTORY, FROM_DISK, (context, visibility) -> {
+            visibility.require(account(context));
+            return reads.history(context);
+        });
+    }
+
+    private Address account(RoutingContext context) {
+        return Parameters.address(context, addressPrefix);
+    }
+
+    private void members(MemberRoutes members) {
+        serveMembers(PeerRoutes.MEMBERS, FROM_DISK * FROM_DISK, (context, visibility) -> {
+            // A wallet of an earlier release asks for a proof of the balance of each listed member.
+            boolean isComplete = Parameters.words(context, "with").contains("books");
+            return members.members(context)
+                    .map(all -> new MembersAnswer(
+                            all.rules(),
+                            all.members().stream()
+                                    .filter(member -> isComplete || visibility.shows(Address.of(member.key())))
+                                    .map(member -> shown(member, visibility))
+                                    .toList(),
+                            all.invitations(),
+                            all.waiting()));
+        });
+        serveMembers(
+                PeerRoutes.MEMBER,
+                FROM_MEMORY,
+                (context, visibility) -> members.member(context).map(member -> shown(member, visibility)));
+        serve(
+                PeerRoutes.FORECAST,
+                FROM_MEMORY,
+                context -> members.forecast(context).map(ForecastAnswer::withoutPresence));
+    }
+
+    private static MemberAnswer shown(MemberAnswer member, Visibility visibility) {
+        return (visibility.shows(Address.of(member.key())) ? member : member.withoutAmounts()).withoutPresence();
+    }
+
+    private void books(BooksRoutes books) {
+        serveMembers(PeerRoutes.BOOKS, FROM_MEMORY, (context, visibility) -> books.books(visibility));
+        serveMembers(PeerRoutes.SETTING, FROM_MEMORY, books::setting);
+        serveMembers(PeerRoutes.REQUESTS, FROM_DISK, books::requests);
+        serveMembers(PeerRoutes.REQUEST, FROM_DISK, books::request);
+    }
+
+    private void statements(StatementRoutes statements) {
+        serveStatement(PeerRoutes.STATEMENT, statements::statement);
+        serveStatement(PeerRoutes.STATEMENT_CSV, statements::csv);
+        serveStatement(PeerRoutes.STATEMENT_JOURNAL, statements::journal);
+    }
+
+    /** Without an account it is the statement of the whole club. */
+    private <A> void serveStatement(ApiRoute<?, A> route, Function<RoutingContext, Future<A>> handler) {
+        serveMembers(route, FROM_DISK * FROM_DISK, (context, visibility) -> {
+            List<Address> account = Parameters.addresses(context, "account", addressPrefix, 1);
+            if (account.isEmpty() && visibility.isRestricted()) {
+                throw ApiError.PRIVATE_DEBTS.rejection();
+            }
+            account.forEach(visibility::require);
+            return handler.apply(context);
+        });
+    }
+
+    private void proofs(ProofRoutes proofs, WalletClocks clocks) {
+        serveMembers(PeerRoutes.WALLETS, FROM_MEMORY, (context, any) -> proofs.wallets());
+        serveMembers(
+                PeerRoutes.PROOF,
+                FROM_MEMORY,
+                (context, visibility) -> clocks.confirm(context)
+                        .compose(done -> visibility.isRestricted()
+                                ? debts.requireProvable(
+                                        sessions.of(context.request()).orElseThrow(ApiError.PRIVATE_DEBTS::rejection),
+                                        proofs.accounts(context))
+                                : Future.succeededFuture(true))
+                        .compose(done -> proofs.proof(context, visibility)));
     }
 
     private void admitAny(RoutingContext context) {
@@ -165,7 +245,43 @@ final class PublicRoutes {
         return limits.admits(context, sessions.of(context.request()).map(WalletSessions.Session::key), points);
     }
 
+    /** A route that is closed to plain members while debts are private. */
     private <A> void serve(ApiRoute<?, A> route, double points, Function<RoutingContext, Future<A>> handler) {
+        serveMembers(
+                route,
+                points,
+                (context, visibility) -> visibility.isRestricted()
+                        ? Future.failedFuture(ApiError.PRIVATE_DEBTS.rejection())
+                        : handler.apply(context));
+    }
+
+    /** A route for all members, whose handler leaves out what the reader may not see. */
+    private <A> void serveMembers(
+            ApiRoute<?, A> route, double points, BiFunction<RoutingContext, Visibility, Future<A>> handler) {
+        forMembers(route, points)
+                .handler(context -> ApiReply.with(context, route, handler.apply(context, visibility(context))));
+    }
+
+    /** Its further handlers can ask for the {@link #visibility(RoutingContext)}. */
+    private Route forMembers(ApiRoute<?, ?> route, double points) {
+        return route(route, points)
+                .handler(context -> visibility(sessions.of(context.request()))
+                        .onFailure(error -> ApiReply.failure(context, error))
+                        .onSuccess(found -> context.put(VISIBILITY, found).next()));
+    }
+
+    private static Visibility visibility(RoutingContext context) {
+        return context.get(VISIBILITY);
+    }
+
+    private Future<Visibility> visibility(Optional<WalletSessions.Session> session) {
+        // A session may have been evicted since it was admitted.
+        return session.map(debts::visibility)
+                .orElseGet(() ->
+                        Future.succeededFuture(sessions.areNeeded() ? new Visibility(true, Set.of()) : Visibility.ALL));
+    }
+
+    private <A> void serveAnyone(ApiRoute<?, A> route, double points, Function<RoutingContext, Future<A>> handler) {
         route(route, points).handler(context -> ApiReply.with(context, route, handler.apply(context)));
     }
 

@@ -88,6 +88,15 @@ final class WalletSessions {
             return identity.signer();
         }
 
+        /** The first key of the account that it has named. The key need not sign for it. */
+        PublicKey account() {
+            return identity.account();
+        }
+
+        Optional<Credential> credential() {
+            return identity.credential();
+        }
+
         Future<Boolean> isValid() {
             if (now() < checkedMillis + RECHECK_MILLIS) {
                 return Future.succeededFuture(true);

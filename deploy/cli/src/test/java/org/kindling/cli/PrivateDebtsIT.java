@@ -1,0 +1,543 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.SessionRoutes;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.wallet.SessionRequest;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.PeerClient;
+import org.kindling.client.SigningTerms;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.light.VerifiedBooks;
+import org.kindling.client.light.VerifiedClient;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.Signature;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
+import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.membership.MembershipCodec;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.SignIn;
+import org.kindling.protocol.proof.WalletLink;
+import org.kindling.tracker.Patience;
+
+/** What the phones of a club with books get: those of earlier releases, and Cleo's while debts are private. */
+final class PrivateDebtsIT {
+    private static final Purpose SECRET = Purpose.of(Purpose.Kind.PAYMENT, "secret");
+    private static final Purpose SHARED = Purpose.of(Purpose.Kind.PAYMENT, "dinner");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Wallet anna = Wallet.generate();
+    private final Wallet ben = Wallet.generate();
+    private final Wallet bensPhone = Wallet.generate();
+    private final Wallet cleo = Wallet.generate();
+
+    /** Transactions with an amount between two others. Cleo is a party to those that are also in {@link #shared}. */
+    private final List<Hash> foreign = new ArrayList<>();
+
+    private final List<Hash> shared = new ArrayList<>();
+    private final List<Hash> own = new ArrayList<>();
+    private final Set<String> asked = new HashSet<>();
+
+    @TempDir
+    private Path directory;
+
+    private TestNetwork club;
+    private KindlingClient operator;
+    private Wallet founder;
+    private WalletUrl url;
+    private WalletLink link;
+
+    private record Reply(int status, byte[] bytes) {
+        String text() {
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void aMemberReadsOnlyItsOwnAccountAndTheTotals() throws Exception {
+        try (TestNetwork network = Networks.withOneValidator(
+                directory, "--profile private --unit EUR --decimals 2 --idle 1h --reward 0 --vote-reward 0")) {
+            club = network;
+            url = club.me().serveWallets();
+            link = WalletLink.parse(club.me().run("wallet link").ok().out());
+            operator = KindlingClient.connect(directory.resolve("me"));
+            founder = Wallet.open(Path.of(club.founder()));
+            keepBooks();
+            String phone = signIn(cleo.key(), Optional.empty());
+
+            earlierReleasesGetOnlyWhatTheyCanDecode(phone);
+            try (Stream<String> early = stream(PeerRoutes.FINAL_EVENTS.at().with("with", "books"), phone)) {
+                send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
+                foreign.add(send(anna, Payload.Booking.to(ben.address(), Amount.of(7), SECRET)));
+                own.add(send(anna, Payload.Transfer.to(cleo.address(), Amount.of(1))));
+                operator.awaitFinal(last(own));
+                assertNothingForeign(until(last(own), early.iterator()));
+            }
+
+            routesShowNothingForeign(phone);
+            proofsShowNothingForeign(phone);
+            submissionsTellNothingForeign(phone);
+            allOtherRoutesAreClosed(phone);
+            theJavaClientVerifiesItsOwnBooks();
+            anInvitationReadsNoMoreAndWithFewKeys();
+            aSignerOfTheTreasuryReadsAll(phone);
+            aRemovalNamesTheKeyThatStays();
+        }
+    }
+
+    private void keepBooks() throws Exception {
+        for (Wallet member : List.of(anna, ben, cleo)) {
+            String name = member == anna ? "Anna" : member == ben ? "Ben" : "Cleo";
+            operator.send(member, new Payload.Join(invitation(name).credentialOf(member.publicKey())));
+        }
+        Patience.until("all have joined", () -> Stream.of(anna, ben, cleo).allMatch(this::isMember));
+        send(founder, Payload.Configure.of(Setting.CREDIT_LIMIT, 5_000));
+        foreign.add(send(
+                founder,
+                new Payload.Configure(Setting.CREDIT_LIMIT, Optional.of(ben.publicKey()), OptionalLong.of(987_654))));
+        foreign.add(send(
+                founder,
+                Payload.Booking.to(anna.address(), Amount.of(7_654_321), Purpose.of(Purpose.Kind.DEPOSIT, "secret"))));
+        foreign.add(send(ben, Payload.Booking.to(anna.address(), Amount.of(876_543), SECRET)));
+        foreign.add(operator.pay(anna, operator.address(ben), 3, "secret").id());
+        Amount share = Amount.of(300);
+        shared.add(send(
+                anna,
+                new Payload.Booking(
+                        List.of(new Payment(ben.address(), Amount.of(54_321)), new Payment(cleo.address(), share)),
+                        SHARED,
+                        Optional.empty(),
+                        Optional.empty())));
+        Payload.Ask split = new Payload.Ask(
+                List.of(
+                        new Payload.Ask.Share(ben.publicKey(), Amount.of(65_432)),
+                        new Payload.Ask.Share(cleo.publicKey(), Amount.of(1_000))),
+                SHARED,
+                Schedule.ONCE,
+                1);
+        shared.add(send(anna, split));
+        foreign.addAll(shared);
+        List<Request> requests = split.requests(anna.address());
+        foreign.add(send(ben, new Payload.Answer(requests.get(0), Payload.Answer.Action.ACCEPT)));
+        own.add(send(cleo, new Payload.Answer(requests.get(1), Payload.Answer.Action.ACCEPT)));
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        Schedule monthly = Schedule.every(1, today.minusDays(1), today.plusYears(1), ZoneOffset.UTC);
+        foreign.add(operator.books()
+                .order(ben, operator.address(founder), 11, Purpose.of(Purpose.Kind.DUES, "secret"), monthly)
+                .id());
+        own.add(operator.pay(anna, operator.address(cleo), 99, "cake").id());
+        operator.awaitFinal(last(own));
+        Patience.until("Ben's dues are collected", () -> requestsOf(ben).get(0).paid() == 1);
+        Hash collection = operator.peer().call(PeerRoutes.HISTORY.at(operator.address(ben))).lines().stream()
+                .filter(line -> line.sent() == 11)
+                .findFirst()
+                .orElseThrow()
+                .id();
+        foreign.add(operator.awaitFinal(collection).id());
+    }
+
+    private void earlierReleasesGetOnlyWhatTheyCanDecode(String phone) throws Exception {
+        assertThat(proof(PeerRoutes.PROOF.at().with("transactions", hex(foreign)), phone)
+                        .transactions())
+                .extracting(proven -> PayloadKind.of(proven.body().payload()))
+                .containsExactly(PayloadKind.TRANSFER);
+        assertThat(proof(
+                                PeerRoutes.PROOF
+                                        .at()
+                                        .with("transactions", hex(foreign))
+                                        .with("with", "books"),
+                                phone)
+                        .transactions())
+                .hasSameSizeAs(foreign);
+        try (Stream<String> events =
+                stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("address", operator.address(cleo)), phone)) {
+            assertThat(until(last(own), events.iterator()))
+                    .doesNotContain(own.get(0).hex(), shared.get(0).hex());
+        }
+    }
+
+    private void routesShowNothingForeign(String phone) throws Exception {
+        String bens = operator.address(ben);
+        String treasury = operator.address(founder);
+        for (ApiRoute.Target<?, ?> refused : List.of(
+                PeerRoutes.ACCOUNT.at(bens),
+                PeerRoutes.HISTORY.at(bens),
+                PeerRoutes.HISTORY.at(treasury),
+                PeerRoutes.HISTORY.at(text(EntryKind.REQUESTS.at())),
+                PeerRoutes.REQUESTS.at().with("account", bens),
+                PeerRoutes.SETTING
+                        .at("credit-limit")
+                        .with("member", ben.publicKey().hex()),
+                PeerRoutes.FINAL_EVENTS.at().with("address", bens))) {
+            assertRefused(refused, phone);
+        }
+        for (Hash id : foreign) {
+            assertThat(ask(PeerRoutes.TRANSACTION.at(id.hex()), phone).status())
+                    .as("transaction %s", id)
+                    .isEqualTo(404);
+        }
+        for (RequestAnswer request : requestsOf(ben)) {
+            assertThat(ask(PeerRoutes.REQUEST.at(request.id().hex()), phone).status())
+                    .isEqualTo(404);
+            assertThat(ask(PeerRoutes.REQUESTS.at().with("before", request.id().hex()), phone)
+                            .status())
+                    .isEqualTo(404);
+        }
+        assertThat(read(PeerRoutes.NETWORK.at(), phone)).contains("club");
+        assertThat(read(PeerRoutes.HEAD.at(), phone)).contains("height");
+        assertThat(read(PeerRoutes.WALLETS.at(), phone)).contains(url.text());
+        assertThat(read(PeerRoutes.NOTARISATIONS.at(Hash.ZERO.hex()), phone)).contains("[]");
+        assertThat(read(PeerRoutes.BOOKS.at(), phone)).contains("owedToMembers", "\"restricted\":true");
+        assertThat(read(PeerRoutes.SETTING.at("credit-limit"), phone)).contains("5000");
+        assertThat(read(PeerRoutes.ACCOUNT.at(treasury), phone)).contains("balance");
+        assertThat(read(PeerRoutes.ACCOUNT.at(operator.address(cleo)), phone)).contains("\"debt\":600");
+        assertThat(read(PeerRoutes.TRANSACTION.at(own.get(0).hex()), phone)).contains("dinner");
+        assertThat(read(PeerRoutes.HISTORY.at(operator.address(cleo)), phone)).contains("\"received\":300", "cake");
+        assertThat(read(PeerRoutes.REQUESTS.at(), phone))
+                .contains("\"amount\":1000")
+                .doesNotContain(bens);
+        assertThat(read(PeerRoutes.REQUEST.at(requestsOf(cleo).get(0).id().hex()), phone))
+                .contains("paid");
+        assertThat(read(PeerRoutes.MEMBER.at(ben.publicKey().hex()), phone))
+                .doesNotContain("balance", "debt", "creditLimit", "freeBytes");
+        assertThat(read(PeerRoutes.MEMBERS.at().with("with", "books"), phone))
+                .contains("Anna", "Ben")
+                .containsOnlyOnce("\"balance\"");
+        assertThat(read(PeerRoutes.MEMBERS.at(), phone))
+                .as("for a wallet that proves all balances")
+                .doesNotContain(bens);
+        try (Stream<String> events =
+                stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("with", "books"), phone)) {
+            String all = until(last(own), events.iterator());
+            assertNothingForeign(all);
+            assertThat(all)
+                    .contains(own.get(0).hex())
+                    .doesNotContain(shared.get(0).hex(), shared.get(1).hex());
+        }
+    }
+
+    private void proofsShowNothingForeign(String phone) throws Exception {
+        List<Hash> all = Stream.concat(foreign.stream(), own.stream()).toList();
+        assertThat(proof(PeerRoutes.PROOF.at().with("transactions", hex(all)).with("with", "books"), phone)
+                        .transactions())
+                .extracting(proven -> proven.body().id())
+                .isEqualTo(own);
+        for (Address address : List.of(
+                ben.address(),
+                EntryKind.DEBT.at(ben.address(), 0),
+                EntryKind.LIMIT.at(ben.publicKey()),
+                EntryKind.USAGE.at(ben.publicKey()),
+                EntryKind.REQUEST.at(ben.address(), requestsOf(ben).get(0).id()),
+                EntryKind.SECRET.at(1),
+                EntryKind.DEBT.at(cleo.address(), 1),
+                EntryKind.MEMBER.at(Wallet.generate().publicKey()))) {
+            assertRefused(PeerRoutes.PROOF.at().with("accounts", text(address)), phone);
+        }
+        Hash naming = operator.peer().call(PeerRoutes.MEMBERS.at()).members().stream()
+                .filter(member -> member.key().equals(ben.publicKey()))
+                .findFirst()
+                .orElseThrow()
+                .provenance()
+                .namedIn()
+                .orElseThrow();
+        String entries = text(EntryKind.MEMBER.at(ben.publicKey())) + "," + text(EntryKind.RENAMED.at(ben.publicKey()));
+        assertThat(proof(PeerRoutes.PROOF.at().with("accounts", entries).with("transactions", naming.hex()), phone)
+                        .transactions())
+                .as("the proof of Ben's name")
+                .hasSize(1);
+    }
+
+    private void submissionsTellNothingForeign(String phone) throws Exception {
+        PeerClient peer = PeerClient.ofWalletListener(url.text(), phone);
+        Request bens = requestsOf(ben).get(0).terms();
+        for (Transaction probe : List.of(
+                signed(ben, Payload.Transfer.to(cleo.address(), Amount.of(1))),
+                signed(cleo, new Payload.Answer(bens, Payload.Answer.Action.STOP)))) {
+            Patience.until("the submission is refused", () -> {
+                try {
+                    peer.submit(probe);
+                    throw new AssertionError("accepted: " + probe);
+                } catch (ProblemException refused) {
+                    return refused.code().equals("foreign-transaction");
+                }
+            });
+        }
+        asked.add(PeerRoutes.SUBMIT.toString());
+    }
+
+    /** Fails for a route that is opened to members and has no check above. */
+    private void allOtherRoutesAreClosed(String phone) throws Exception {
+        for (Field field : PeerRoutes.class.getFields()) {
+            if (field.get(null) instanceof ApiRoute<?, ?> route
+                    && route.path().startsWith("/v1/")
+                    && !asked.contains(route.toString())) {
+                int parameters = route.path().split("\\{", -1).length - 1;
+                Reply reply = ask(
+                        route.at(Collections.nCopies(parameters, ben.publicKey().hex())
+                                .toArray(String[]::new)),
+                        phone);
+                assertThat(reply.text()).as("%s", route).containsAnyOf("\"private-debts\"", "\"unknown-path\"");
+            }
+        }
+    }
+
+    private void theJavaClientVerifiesItsOwnBooks() throws Exception {
+        VerifiedClient client = VerifiedClient.connect(link, cleo);
+        assertThat(client.books().balance(cleo.address())).isEqualTo(-600);
+        assertThat(client.books().creditLimit(cleo.publicKey())).isEqualTo(5_000);
+        assertThat(client.books().creditLimit(founder.publicKey()))
+                .as("of the treasury")
+                .isZero();
+        assertThat(client.books().requests(cleo.address()))
+                .extracting(
+                        claim -> claim.terms().amount().units(),
+                        claim -> claim.progress().stage())
+                .containsExactly(tuple(1_000L, Progress.Stage.PAID));
+        assertThatThrownBy(() -> client.books().balance(ben.address())).hasMessageContaining("ask the treasurer");
+        own.add(client.send(Payload.Transfer.to(ben.address(), Amount.of(1))));
+    }
+
+    private void anInvitationReadsNoMoreAndWithFewKeys() throws Exception {
+        Invitation invitation = invitation("Dora");
+        List<Integer> answers = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            Wallet guest = Wallet.generate();
+            String token = signIn(guest.key(), Optional.of(invitation));
+            assertRefused(PeerRoutes.HISTORY.at(operator.address(ben)), token);
+            answers.add(ask(PeerRoutes.PROOF.at().with("accounts", operator.address(guest)), token)
+                    .status());
+        }
+        assertThat(answers).containsExactly(200, 200, 200, 200, 200, 403);
+    }
+
+    private void aSignerOfTheTreasuryReadsAll(String phone) throws Exception {
+        ApiRoute.Target<?, ?> history = PeerRoutes.HISTORY.at(operator.address(ben));
+        assertThat(ask(history, signIn(founder.key(), Optional.empty())).text())
+                .as("for an administrator")
+                .contains("secret");
+        club.me()
+                .run(
+                        "wallet set-keys %s --signer %s --signer %s --needed 1 --wait final",
+                        club.founder(),
+                        cleo.publicKey().hex(),
+                        bensPhone.publicKey().hex())
+                .ok();
+        assertThat(ask(history, phone).text()).contains("secret");
+    }
+
+    private void aRemovalNamesTheKeyThatStays() throws Exception {
+        send(ben, new PayloadV2.SetKeys(new AccountKeys(Signers.of(bensPhone.publicKey()), 0)));
+        String bar = "member revoke " + bensPhone.publicKey().hex() + " --force";
+
+        assertThat(club.me()
+                        .admin("member revoke Ben --force --wait final")
+                        .ok()
+                        .err())
+                .contains("also signs for the treasury", bar);
+
+        String phone = signIn(bensPhone.key(), Optional.empty());
+        club.me().admin(bar + " --wait final").ok();
+        Patience.until(
+                "the key is barred", () -> ask(PeerRoutes.HEAD.at(), phone).status() == 401);
+        assertThatThrownBy(() -> operator.pay(bensPhone.signingFor(founder.address()), operator.address(ben), 1))
+                .hasMessageContaining(Fault.SIGNER_REMOVED.text());
+        VerifiedBooks books = VerifiedClient.connect(link, cleo).books();
+        assertThat(books.creditLimit(ben.publicKey())).isZero();
+        assertThat(books.requests(ben.address()))
+                .extracting(claim -> claim.progress().stage())
+                .containsExactly(Progress.Stage.STOPPED, Progress.Stage.PAID);
+    }
+
+    // ------------------------------------------------------------------ the club
+
+    /** Returns once it is in a block. */
+    private Hash send(Wallet wallet, Payload payload) throws IOException {
+        Hash id = operator.send(wallet, payload).id();
+        Patience.until(
+                "it is in a block",
+                () -> operator.transaction(id).orElseThrow().inclusion().isPresent());
+        return id;
+    }
+
+    private Transaction signed(Wallet wallet, Payload payload) throws IOException {
+        return SigningTerms.STANDARD.sign(
+                SigningTerms.STANDARD.next(operator.peer(), operator.network(), wallet), payload);
+    }
+
+    private boolean isMember(Wallet wallet) {
+        return club.me()
+                .inJvm()
+                .node()
+                .ask(view -> view.memberKey(wallet.publicKey()).role().isPresent())
+                .await();
+    }
+
+    private Invitation invitation(String name) throws MalformedException {
+        return WalletLink.parse(
+                        club.me().admin("invite create --phone --name %s", name).text())
+                .invitation()
+                .orElseThrow();
+    }
+
+    private List<RequestAnswer> requestsOf(Wallet wallet) throws IOException {
+        return operator.books().requests(Optional.of(operator.address(wallet)), false);
+    }
+
+    private String text(Address address) {
+        return address.text(club.spec().addressPrefix());
+    }
+
+    private static String hex(List<Hash> ids) {
+        return ids.stream().map(Hash::hex).collect(Collectors.joining(","));
+    }
+
+    private static Hash last(List<Hash> ids) {
+        return ids.get(ids.size() - 1);
+    }
+
+    // ------------------------------------------------------------------ the public listener
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private String signIn(KeyPair key, Optional<Invitation> invitation) throws IOException {
+        PeerClient peer = PeerClient.of(url.text());
+        String challenge = peer.call(SessionRoutes.CHALLENGE.at()).challenge();
+        Signature signature = key.sign(new SignIn(link.fingerprint(), url, challenge, key.publicKey()).digest());
+        Optional<String> credential = invitation.map(given ->
+                Base64.getEncoder().encodeToString(MembershipCodec.encode(given.credentialOf(key.publicKey()))));
+        return peer.call(
+                        SessionRoutes.SIGN_IN.at(),
+                        new SessionRequest(
+                                url.text(),
+                                challenge,
+                                key.publicKey(),
+                                key.publicKey(),
+                                signature.bytes().hex(),
+                                credential))
+                .token();
+    }
+
+    private HttpRequest request(ApiRoute.Target<?, ?> target, String token) {
+        asked.add(target.route().toString());
+        return HttpRequest.newBuilder(URI.create(url.text() + target.uri()))
+                .method(target.route().method().name(), HttpRequest.BodyPublishers.noBody())
+                .header("Authorization", "Bearer " + token)
+                .build();
+    }
+
+    private Reply ask(ApiRoute.Target<?, ?> target, String token) throws IOException {
+        AtomicReference<Reply> reply = new AtomicReference<>();
+        Patience.until("the peer answers " + target.uri(), () -> {
+            HttpResponse<byte[]> response = http.sendAsync(
+                            request(target, token), HttpResponse.BodyHandlers.ofByteArray())
+                    .join();
+            reply.set(new Reply(response.statusCode(), response.body()));
+            return response.statusCode() != 429 && response.statusCode() != 503;
+        });
+        return reply.get();
+    }
+
+    private String read(ApiRoute.Target<?, ?> target, String token) throws IOException {
+        Reply reply = ask(target, token);
+        assertThat(reply.status()).as("%s: %s", target.uri(), reply.text()).isEqualTo(200);
+        assertNothingForeign(reply.text());
+        return reply.text();
+    }
+
+    private LedgerProof proof(ApiRoute.Target<?, ?> target, String token) throws Exception {
+        Reply reply = ask(target, token);
+        assertThat(reply.status()).as("%s: %s", target.uri(), reply.text()).isEqualTo(200);
+        return ProofCodec.decode(reply.bytes());
+    }
+
+    private Stream<String> stream(ApiRoute.Target<?, ?> target, String token) throws IOException {
+        AtomicReference<Stream<String>> lines = new AtomicReference<>();
+        Patience.until("the stream is open", () -> {
+            HttpResponse<Stream<String>> response = http.sendAsync(
+                            request(target, token), HttpResponse.BodyHandlers.ofLines())
+                    .join();
+            lines.set(response.body());
+            return response.statusCode() == 200;
+        });
+        return lines.get();
+    }
+
+    /** The text of a stream up to this transaction. */
+    private static String until(Hash id, Iterator<String> lines) throws IOException {
+        StringBuilder text = new StringBuilder();
+        Patience.until("the stream has " + id, () -> {
+            for (String line = lines.next(); !line.equals(":"); line = lines.next()) {
+                if (text.append(line).indexOf(id.hex()) >= 0) {
+                    return true;
+                }
+            }
+            return false;
+        });
+        return text.toString();
+    }
+
+    private void assertRefused(ApiRoute.Target<?, ?> target, String token) throws IOException {
+        Reply reply = ask(target, token);
+        assertThat(reply.status()).as(target.uri()).isEqualTo(403);
+        assertThat(reply.text()).as(target.uri()).contains("private-debts");
+    }
+
+    private void assertNothingForeign(String text) {
+        assertThat(text)
+                .doesNotContain("secret")
+                .doesNotContainPattern("\":(987654|7654321|876543|54321|65432)\\b")
+                .doesNotContain(foreign.stream()
+                        .filter(id -> !shared.contains(id))
+                        .map(Hash::hex)
+                        .toList());
+    }
+}

@@ -1,0 +1,97 @@
+package org.kindling.peer.shell.api.request;
+
+import java.util.List;
+import java.util.Set;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Inheritance;
+import org.kindling.protocol.ledger.Movement;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/**
+ * What a request may read of the books. docs/trust.md states the rules.
+ *
+ * @param isRestricted whether debts are private, and the reader is a plain member
+ * @param own the accounts for which the key of a restricted reader signs
+ */
+public record Visibility(boolean isRestricted, Set<Address> own) {
+    public static final Visibility ALL = new Visibility(false, Set.of());
+
+    public Visibility {
+        own = Set.copyOf(own);
+    }
+
+    /** Ends a request that asks for the account of another member. */
+    public void require(Address account) {
+        if (!shows(account)) {
+            throw ApiError.PRIVATE_DEBTS.rejection();
+        }
+    }
+
+    public boolean shows(Address account) {
+        return !isRestricted || own.contains(account);
+    }
+
+    public boolean shows(Request request) {
+        return shows(request.from()) || shows(request.payee());
+    }
+
+    /** A transaction is shown whole or not at all, so none is shown that has an amount between two others. */
+    public boolean shows(Transaction transaction) {
+        if (!isRestricted) {
+            return true;
+        }
+        Payload payload = transaction.body().payload();
+        boolean isSent = shows(transaction.sender());
+        return switch (PayloadKind.of(payload)) {
+            case TRANSFER, BOOKING ->
+                isSent
+                        || Movement.of(transaction.body()).stream()
+                                .map(Movement::to)
+                                .allMatch(this::shows);
+            case ASK, ANSWER, COLLECT -> showsRequestsIn(transaction);
+            case COSIGN -> isSent || showsRequestsIn(transaction);
+            case CONFIGURE -> isSent || shows((Payload.Configure) payload);
+            case INHERIT -> hasOnlyNames(((PayloadV2.Inherit) payload).part());
+            case RECOVER_KEYS ->
+                isSent
+                        || shows(Address.of(((PayloadV2.RecoverKeys) payload)
+                                .recovery()
+                                .content()
+                                .account()));
+            case INSCRIPTION, STAKE, UNSTAKE, WITHDRAWAL, SET_KEYS, RENEW_SECRET -> isSent;
+            case JOIN, RENAME, CHANGE_MEMBER, READY, EXCLUSION, NOTARISATION -> true;
+        };
+    }
+
+    /** Rationale: the reason for a refusal can tell a balance, or whether a request is paid. */
+    public boolean letsSubmit(Transaction transaction) {
+        TransactionBody body = transaction.body();
+        // A signer votes with a key that need not have an account, and spends nothing.
+        boolean isVote = body.payload() instanceof Payload.Cosign vote
+                && shows(Address.of(vote.account()))
+                && transaction.cost().isZero();
+        return !isRestricted || (shows(transaction.sender()) || isVote) && showsRequestsIn(transaction);
+    }
+
+    private boolean showsRequestsIn(Transaction transaction) {
+        return Payloads.requests(transaction.body()).stream().allMatch(this::shows);
+    }
+
+    private boolean shows(Payload.Configure vote) {
+        return vote.setting() == Setting.TREASURY
+                || vote.member().map(Address::of).stream().allMatch(this::shows);
+    }
+
+    private static boolean hasOnlyNames(Inheritance.Part part) {
+        Inheritance.Books removed =
+                new Inheritance.Books(List.of(), part.books().removed(), List.of(), List.of());
+        return part.equals(new Inheritance.Part(List.of(), part.members(), List.of(), removed));
+    }
+}

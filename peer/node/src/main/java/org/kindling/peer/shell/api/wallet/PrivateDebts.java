@@ -1,0 +1,138 @@
+package org.kindling.peer.shell.api.wallet;
+
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.books.RequestRegister;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.membership.ReadAccess;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.request.Visibility;
+import org.kindling.peer.shell.api.route.MemberKeys;
+import org.kindling.peer.shell.books.IndexedRequests;
+import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.membership.Grant;
+
+/** Decides what a session may read, by the state at the head. Confined to one event loop. */
+final class PrivateDebts {
+    /** For a link that is opened in several browsers. */
+    private static final int SPARE_KEYS = 4;
+
+    private static final int INVITATIONS_MAX = 1_024;
+
+    private final PeerAccess peer;
+    private final MemberKeys members;
+    private final IndexedRequests requests = new IndexedRequests();
+
+    /** The keys that have read with each invitation before they joined. */
+    private final BoundedMap<PublicKey, Set<PublicKey>> guests = new BoundedMap<>(INVITATIONS_MAX);
+
+    /**
+     * @param accounts the first keys of those for which the session signs
+     * @param isGuest whether it has only an invitation
+     */
+    private record Reader(List<PublicKey> accounts, boolean isGuest) {
+        static Reader of(PeerView view, WalletSessions.Session session, List<PublicKey> members) {
+            StateView state = view::account;
+            List<PublicKey> signed = Stream.concat(members.stream(), Stream.of(session.account()))
+                    .filter(account -> ReadAccess.signsFor(view, account, session.key()))
+                    .toList();
+            return new Reader(
+                    // Keys that others can derive, such as a collector's, have sent transactions without a role.
+                    signed.stream()
+                            .filter(account -> state.member(account).isKnown()
+                                    || view.keys(Address.of(account)).isPresent()
+                                    || view.account(Address.of(account)).nonce() == 0)
+                            .toList(),
+                    signed.stream()
+                            .allMatch(account -> state.member(account).role().isEmpty()));
+        }
+
+        Visibility visibility() {
+            return new Visibility(true, accounts.stream().map(Address::of).collect(Collectors.toSet()));
+        }
+    }
+
+    PrivateDebts(PeerAccess peer) {
+        this.peer = peer;
+        this.members = new MemberKeys(peer.spec());
+    }
+
+    Future<Visibility> visibility(WalletSessions.Session session) {
+        return peer.ask(view -> isRestricted(view, session.key()))
+                .compose(isRestricted -> isRestricted ? restricted(session) : Future.succeededFuture(Visibility.ALL));
+    }
+
+    private static boolean isRestricted(PeerView view, PublicKey key) {
+        StateView state = view::account;
+        return state.areDebtsPrivate()
+                && !state.isAdmin(key)
+                && state.treasury()
+                        .filter(account -> ReadAccess.signsFor(view, account, key))
+                        .isEmpty();
+    }
+
+    private Future<Visibility> restricted(WalletSessions.Session session) {
+        return IndexAnswer.of(peer, members::in)
+                .compose(keys -> peer.ask(view -> Reader.of(view, session, keys.value())))
+                .map(reader -> {
+                    session.credential()
+                            .filter(any -> reader.isGuest())
+                            .ifPresent(used -> admitGuest(used.grant().content(), session.key()));
+                    return reader.visibility();
+                });
+    }
+
+    /** Rationale: a guest chooses its key, and so the place in the state whose neighbour a proof shows. */
+    private void admitGuest(Grant.Content invitation, PublicKey key) {
+        Set<PublicKey> keys = guests.computeIfAbsent(invitation.invitation(), first -> new HashSet<>());
+        if (!keys.contains(key) && keys.size() >= invitation.uses() + SPARE_KEYS) {
+            throw ApiError.TOO_MANY_KEYS.rejection();
+        }
+        keys.add(key);
+    }
+
+    /** Fails unless this is the account whose balance is part of the totals. */
+    Future<Address> requireTreasury(Address account) {
+        return peer.ask(view -> StateView.of(view::account)
+                .treasury()
+                .map(Address::of)
+                .filter(account::equals)
+                .orElseThrow(ApiError.PRIVATE_DEBTS::rejection));
+    }
+
+    /** Fails unless the session may have a proof of each address. */
+    Future<Boolean> requireProvable(WalletSessions.Session session, List<Address> asked) {
+        record Known(List<PublicKey> members, List<RequestRegister.Entry> requests) {}
+        return IndexAnswer.of(peer, index -> new Known(members.in(index), requests.in(index)))
+                .compose(known -> peer.ask(view -> {
+                    Reader reader = Reader.of(view, session, known.value().members());
+                    Visibility visibility = reader.visibility();
+                    ProvableAddresses provable = new ProvableAddresses(view::account);
+                    Set<Address> left = new HashSet<>(asked);
+                    Stream.of(
+                                    provable.ofNetwork(),
+                                    reader.accounts().stream().flatMap(provable::ofAccount),
+                                    Stream.concat(Stream.of(session.key()), known.value().members().stream())
+                                            .flatMap(provable::ofMember),
+                                    known.value().requests().stream()
+                                            .map(RequestRegister.Entry::request)
+                                            .filter(visibility::shows)
+                                            .flatMap(provable::ofRequest))
+                            .takeWhile(any -> !left.isEmpty())
+                            .forEach(addresses -> addresses.forEach(left::remove));
+                    if (left.isEmpty()) {
+                        return true;
+                    }
+                    throw IndexAnswer.missing(view).orElseGet(ApiError.PRIVATE_DEBTS::rejection);
+                }));
+    }
+}

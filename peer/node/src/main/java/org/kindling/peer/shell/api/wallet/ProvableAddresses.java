@@ -1,0 +1,73 @@
+package org.kindling.peer.shell.api.wallet;
+
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredBooks;
+import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Request;
+
+/**
+ * The addresses of the state that a member may have proven while debts are private.
+ *
+ * <p>Rationale for a short list: the path of an absent address ends in a foreign leaf, so a reader with a free choice
+ * of addresses could search the state.
+ */
+record ProvableAddresses(StateView state) {
+    /** The length of a key, and its bytes. */
+    private static final int KEY_WORDS = 7;
+
+    /** The rules, the totals and the treasury. */
+    Stream<Address> ofNetwork() {
+        return Stream.of(
+                        Arrays.stream(EntryKind.values())
+                                .filter(kind -> kind.scope() == EntryKind.Scope.NETWORK)
+                                .map(EntryKind::at),
+                        Stream.of(EntryKind.ANY_KEY_CHANGE.at(0)),
+                        IntStream.range(0, KEY_WORDS).mapToObj(EntryKind.TREASURY::at),
+                        state.treasury().stream().flatMap(this::ofAccount))
+                .flatMap(some -> some);
+    }
+
+    /** The role and the name. */
+    Stream<Address> ofMember(PublicKey key) {
+        return Stream.of(EntryKind.MEMBER.at(key), EntryKind.RENAMED.at(key));
+    }
+
+    /** The balance, the credit and the keys. */
+    Stream<Address> ofAccount(PublicKey firstKey) {
+        Address account = Address.of(firstKey);
+        return Stream.of(
+                        ofMember(firstKey),
+                        Stream.of(
+                                account,
+                                EntryKind.LIMIT.at(firstKey),
+                                EntryKind.ALSO_VALIDATOR.at(firstKey),
+                                EntryKind.PAUSED_BEFORE.at(EntryKind.RECOVERY_DUE.at(account, 0), 0)),
+                        Stream.of(
+                                        EntryKind.DEBT,
+                                        EntryKind.KEY_CHANGES,
+                                        EntryKind.RECOVERY_DELAY,
+                                        EntryKind.RECOVERY_DUE)
+                                .map(kind -> kind.at(account, 0)),
+                        Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY)
+                                .flatMap(kind -> StoredBytes.addresses(state, word -> kind.at(account, word))))
+                .flatMap(some -> some);
+    }
+
+    /** The progress, the removals of the payer that stop an order, and the votes of its signers. */
+    Stream<Address> ofRequest(Request request) {
+        return Stream.of(
+                        Stream.of(StoredBooks.entry(request)),
+                        IntStream.rangeClosed(0, state.removals(request.payer()) + 1)
+                                .mapToObj(word -> EntryKind.REMOVALS.at(request.from(), word)),
+                        state.keys(request.from()).stream()
+                                .flatMap(status -> status.keys().signers().keys().stream())
+                                .map(signer -> StoredBooks.vote(request, signer)))
+                .flatMap(some -> some);
+    }
+}

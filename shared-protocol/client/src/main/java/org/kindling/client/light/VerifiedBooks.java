@@ -1,0 +1,151 @@
+package org.kindling.client.light;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.books.RequestsAnswer;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofRefused;
+
+/** Debts, limits and requests, proven by the final state. Before version 3 of the rules there are none. */
+public final class VerifiedBooks {
+    /** One entry of each proof tells whether it is current. */
+    private static final int PAGE = LedgerProof.ACCOUNTS_MAX - 1;
+
+    private final VerifiedClient client;
+    private final PublicPeers peers;
+
+    /** A request or a standing order, and what has become of it. */
+    public record Claim(Request terms, Progress progress) {}
+
+    VerifiedBooks(VerifiedClient client, PublicPeers peers) {
+        this.client = client;
+        this.peers = peers;
+    }
+
+    /** The balance less the debt, as people see it. */
+    public long balance(Address account) throws IOException {
+        Address debt = EntryKind.DEBT.at(account, 0);
+        Map<Address, Account> proven = client.accounts(List.of(account, debt));
+        return Objects.requireNonNull(proven.get(account)).balance().units() - number(proven, debt);
+    }
+
+    /** What the account with this first key may owe. Removed members and the treasury have no credit. */
+    public long creditLimit(PublicKey account) throws IOException {
+        Address member = EntryKind.MEMBER.at(account);
+        Address treasury = EntryKind.TREASURY.at(1);
+        List<Address> limits = List.of(EntryKind.LIMIT.at(account), EntryKind.DEFAULT_LIMIT.at());
+        Map<Address, Account> proven = client.accounts(
+                Stream.concat(Stream.of(member, treasury), limits.stream()).toList());
+        // The first word has six bytes of the key. A key that shares them is only shown too little credit.
+        if (MemberEntry.of(number(proven, member)).role().isEmpty()
+                || number(proven, treasury) == account.bytes().longAt(0) >>> Short.SIZE) {
+            return 0;
+        }
+        return limits.stream()
+                .mapToLong(entry -> number(proven, entry) - 1)
+                .filter(limit -> limit >= 0)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Those in which the account is payer or payee, newest first. A peer can leave one out, but cannot change one. */
+    public List<Claim> requests(Address account) throws IOException {
+        if (number(client.accounts(List.of(EntryKind.VERSION.at())), EntryKind.VERSION.at())
+                < Feature.BOOKS.firstVersion()) {
+            return List.of();
+        }
+        ApiRoute.Target<Void, RequestsAnswer> first = PeerRoutes.REQUESTS
+                .at()
+                .with("account", account.text(client.charter().rules().addressPrefix()))
+                .with("count", PAGE);
+        Map<Hash, Claim> found = new LinkedHashMap<>();
+        Optional<Hash> before = Optional.empty();
+        do {
+            ApiRoute.Target<Void, RequestsAnswer> target =
+                    before.map(id -> first.with("before", id.hex())).orElse(first);
+            Page page = peers.any(VerifiedClient.TIMEOUT, peer -> Page.of(peer.call(target), account));
+            int known = found.size();
+            proven(page.terms()).forEach(claim -> found.put(claim.terms().id(), claim));
+            // Only the newest requests can lack a proof, so a peer cannot keep this loop going with invented ones.
+            before = before.isEmpty() || found.size() > known ? page.next() : Optional.empty();
+        } while (before.isPresent());
+        return List.copyOf(found.values());
+    }
+
+    private record Page(List<Request> terms, Optional<Hash> next) {
+        static Page of(RequestsAnswer answer, Address account) throws MalformedException, ProofRefused {
+            List<Request> all = new ArrayList<>();
+            for (RequestAnswer request : answer.requests()) {
+                all.add(request.terms());
+            }
+            if (all.size() > PAGE
+                    || !all.stream()
+                            .allMatch(terms -> terms.from().equals(account)
+                                    || terms.payee().equals(account))) {
+                throw new ProofRefused(ProofRefused.Reason.FORGED);
+            }
+            return new Page(all, answer.next());
+        }
+    }
+
+    /** Leaves out those that are not final yet. */
+    private List<Claim> proven(List<Request> requests) throws IOException {
+        Map<Address, Account> entries =
+                client.accounts(requests.stream().map(VerifiedBooks::entry).toList());
+        List<Claim> stored = requests.stream()
+                .map(terms -> new Claim(terms, Progress.of(number(entries, entry(terms)))))
+                .filter(claim -> claim.progress().stage() != Progress.Stage.NONE)
+                .toList();
+        Map<Address, Account> removals = client.accounts(stored.stream()
+                .filter(VerifiedBooks::isAgreed)
+                .map(VerifiedBooks::removal)
+                .distinct()
+                .toList());
+        return stored.stream()
+                .map(claim -> {
+                    long removedMillis = isAgreed(claim) ? number(removals, removal(claim)) : 0;
+                    return removedMillis == 0
+                            ? claim
+                            : new Claim(
+                                    claim.terms(),
+                                    claim.progress().stopped(claim.terms().schedule(), removedMillis));
+                })
+                .toList();
+    }
+
+    private static Address entry(Request request) {
+        return EntryKind.REQUEST.at(request.from(), request.id());
+    }
+
+    private static boolean isAgreed(Claim claim) {
+        return claim.progress().stage() == Progress.Stage.AGREED;
+    }
+
+    /** The entry with the time of the removal that stops an order. */
+    private static Address removal(Claim claim) {
+        return EntryKind.REMOVALS.at(claim.terms().from(), claim.progress().removals() + 1);
+    }
+
+    private static long number(Map<Address, Account> proven, Address entry) {
+        return Objects.requireNonNull(proven.get(entry)).nonce();
+    }
+}

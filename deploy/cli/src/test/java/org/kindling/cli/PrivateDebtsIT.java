@@ -233,6 +233,15 @@ final class PrivateDebtsIT {
                             .status())
                     .isEqualTo(404);
         }
+        for (ApiRoute<Void, ?> route : List.of(PeerRoutes.STATEMENT, PeerRoutes.STATEMENT_CSV, PeerRoutes.STATEMENT_JOURNAL)) {
+            assertRefused(route.at(), phone);
+            assertRefused(route.at().with("account", bens), phone);
+            assertRefused(route.at().with("account", treasury), phone);
+            assertThat(read(route.at().with("account", operator.address(cleo)), phone))
+                    .contains("dinner")
+                    .containsPattern("300|3\\.00")
+                    .doesNotContain(bens, "543.21", "654.32", "765.43");
+        }
         assertThat(read(PeerRoutes.NETWORK.at(), phone)).contains("club");
         assertThat(read(PeerRoutes.HEAD.at(), phone)).contains("height");
         assertThat(read(PeerRoutes.WALLETS.at(), phone)).contains(url.text());

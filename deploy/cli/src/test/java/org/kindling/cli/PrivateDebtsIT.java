@@ -99,7 +99,10 @@ final class PrivateDebtsIT {
 
     private record Reply(int status, byte[] bytes) {
         String text() {
-            return new String(bytes, StandardCharsets.UTF_8);
+            // CSV for spreadsheets begins with a byte order mark.
+            return new String(
+                    bytes,
+                    bytes.length > 0 && bytes[0] == (byte) 0xff ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
         }
     }
 
@@ -233,7 +236,8 @@ final class PrivateDebtsIT {
                             .status())
                     .isEqualTo(404);
         }
-        for (ApiRoute<Void, ?> route : List.of(PeerRoutes.STATEMENT, PeerRoutes.STATEMENT_CSV, PeerRoutes.STATEMENT_JOURNAL)) {
+        for (ApiRoute<Void, ?> route :
+                List.of(PeerRoutes.STATEMENT, PeerRoutes.STATEMENT_CSV, PeerRoutes.STATEMENT_JOURNAL)) {
             assertRefused(route.at(), phone);
             assertRefused(route.at().with("account", bens), phone);
             assertRefused(route.at().with("account", treasury), phone);

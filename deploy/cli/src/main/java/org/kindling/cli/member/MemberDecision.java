@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.kindling.api.json.Answer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.RoleName;
+import org.kindling.cli.member.keys.HeldKeys;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
@@ -264,7 +265,9 @@ final class MemberDecision {
             objections.requireSequence(content.sequence());
             new Effects(roster, prediction).ofDecision(isOwnPeer(prediction)).forEach(printer::message);
             if (prediction.role().isEmpty()) {
-                new HeldKeys(roster, peer).warnings(prediction.key()).forEach(printer::message);
+                new HeldKeys(peer, roster.people().members(), roster::label)
+                        .warnings(prediction.key())
+                        .forEach(printer::message);
             }
         }
         if (objection.isPresent() && isPossible && isForced) {

@@ -11,6 +11,7 @@ import org.kindling.cli.install.ManPagesCommand;
 import org.kindling.cli.install.ShareClassesCommand;
 import org.kindling.cli.lab.LabCommand;
 import org.kindling.cli.lifecycle.Service;
+import org.kindling.cli.list.ImportCommand;
 import org.kindling.cli.localnet.CompareCommand;
 import org.kindling.cli.localnet.DemoCommand;
 import org.kindling.cli.localnet.ShowCommand;
@@ -62,6 +63,7 @@ enum TopCommand {
     CAPSULE,
     INVITE,
     MEMBER,
+    IMPORT,
     BACKUP,
     HELP,
     OPTIONS,
@@ -143,6 +145,7 @@ enum TopCommand {
             case CAPSULE -> CapsuleCommand.class;
             case INVITE -> InviteCommand.class;
             case MEMBER -> MemberCommand.class;
+            case IMPORT -> ImportCommand.class;
             case BACKUP -> BackupCommand.class;
             case HELP -> HelpCommand.class;
             case OPTIONS -> OptionsCommand.class;
@@ -170,6 +173,7 @@ enum TopCommand {
         return switch (this) {
             case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER, MOVE -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
+            case IMPORT -> true;
             case INIT, JOIN -> false;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
         };
@@ -186,7 +190,7 @@ enum TopCommand {
             case DEMO, UP, SHOW -> Task.TRY;
             case INIT, JOIN, MOVE -> Task.START;
             case NETWORK, PEER, TRACKER, HOST, STOP, BACKUP -> Task.RUN;
-            case CAPSULE, INVITE, MEMBER -> Task.MEMBERS;
+            case CAPSULE, INVITE, MEMBER, IMPORT -> Task.MEMBERS;
             case WALLET, TX, BLOCK, WATCH -> Task.PAY;
             case PROVE, VERIFY -> Task.PROVE;
             case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;

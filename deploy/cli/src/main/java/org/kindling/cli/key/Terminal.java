@@ -68,6 +68,11 @@ public final class Terminal {
                         .isPresent();
     }
 
+    /** As {@link #agrees}, but false without a terminal. */
+    public static boolean confirms(String question) {
+        return agrees(question) && System.console() != null;
+    }
+
     private static boolean hasStty() {
         try {
             return shell("stty -g >/dev/null").onExit().join().exitValue() == 0;

@@ -43,7 +43,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code --admin-key}: the administrators who approve. */
-final class AdminOption {
+public final class AdminOption {
     @Option(
             names = "--admin-key",
             required = true,
@@ -59,7 +59,7 @@ final class AdminOption {
     private final List<KeyPair> keys = new ArrayList<>();
 
     /** The keys, after the peer has confirmed that they are administrators. */
-    List<KeyPair> keys(PeerOption peer) {
+    public List<KeyPair> keys(PeerOption peer) {
         if (keys.isEmpty()) {
             requireMembers(peer);
             for (Path file : files) {
@@ -113,12 +113,16 @@ final class AdminOption {
      *
      * @param name as it was typed; may be empty
      */
-    record Terms(MemberRole role, int uses, Duration lifetime, String name) {}
+    public record Terms(MemberRole role, int uses, Duration lifetime, String name) {}
 
     /** The capsule of the peer with an invitation of the administrators here; it may be too long for a text. */
     Capsule invitation(NetworkSpec spec, KeyPair key, Terms terms, PeerOption peer) {
+        return invitation(spec, key, content(spec, key.publicKey(), terms, peer.read(PeerRoutes.STATUS)), peer);
+    }
+
+    /** The same for a given content, such as that of an earlier invitation. */
+    public Capsule invitation(NetworkSpec spec, KeyPair key, Grant.Content content, PeerOption peer) {
         CapsuleAnswer answer = peer.read(PeerRoutes.CAPSULE);
-        Grant.Content content = content(spec, key.publicKey(), terms, peer.read(PeerRoutes.STATUS));
         return capsule(answer)
                 .with(new Invitation(
                         spec.membership().secret(),
@@ -127,7 +131,7 @@ final class AdminOption {
                         answer.renewedSecret().map(CapsuleAnswer.Secret::secret)));
     }
 
-    private static Grant.Content content(NetworkSpec spec, PublicKey invitation, Terms terms, StatusAnswer status) {
+    public static Grant.Content content(NetworkSpec spec, PublicKey invitation, Terms terms, StatusAnswer status) {
         boolean isByTime = status.rules()
                 .filter(rules -> Feature.EXPIRY_BY_TIME.isIn(rules.version()))
                 .isPresent();
@@ -144,7 +148,7 @@ final class AdminOption {
         }
     }
 
-    static NetworkSpec spec(PeerOption peer) {
+    public static NetworkSpec spec(PeerOption peer) {
         if (peer.directory().isEmpty()) {
             try {
                 return LedgerReader.networkSpec(peer.read(PeerRoutes.SPEC));
@@ -158,7 +162,7 @@ final class AdminOption {
                         () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));
     }
 
-    static Capsule capsule(CapsuleAnswer answer) {
+    public static Capsule capsule(CapsuleAnswer answer) {
         try {
             return Capsule.parse(answer.capsule());
         } catch (MalformedException e) {

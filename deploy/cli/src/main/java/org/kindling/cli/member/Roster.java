@@ -35,7 +35,7 @@ import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 
 /** The members, invitations and waiting decisions of a network, as one peer and its data directory know them. */
-final class Roster {
+public final class Roster {
     /** The digits of a key that are shown, and the fewest that name a member. */
     static final int SHORT_DIGITS = 8;
 
@@ -58,7 +58,7 @@ final class Roster {
     }
 
     /** Fails in an open network. */
-    static Roster of(PeerOption peer, Printer printer) {
+    public static Roster of(PeerOption peer, Printer printer) {
         NetworkAnswer network = AdminOption.requireMembers(peer);
         List<KnownInvitation> recorded = peer.directory()
                 .map(InvitationRecords::in)
@@ -140,7 +140,7 @@ final class Roster {
     }
 
     /** The role in the ledger. */
-    Optional<MemberRole> role(PublicKey key) {
+    public Optional<MemberRole> role(PublicKey key) {
         return entry(key).flatMap(entry -> entry.role().role());
     }
 
@@ -149,7 +149,7 @@ final class Roster {
         return MemberName.shown(provenance(key).name().orElse(""));
     }
 
-    People people() {
+    public People people() {
         return new People(network.name(), answer.value().members());
     }
 
@@ -181,7 +181,7 @@ final class Roster {
     }
 
     /** The first digits of a key, enough to tell it from all others; all digits of a key that is not known. */
-    String shortKey(PublicKey key) {
+    public String shortKey(PublicKey key) {
         String hex = key.hex();
         if (!entries.containsKey(key) && !invitations.containsKey(key)) {
             return hex;
@@ -194,7 +194,7 @@ final class Roster {
     }
 
     /** A member or an invitation in a sentence: {@code Anna (1f0c22ab)}. */
-    String label(PublicKey key) {
+    public String label(PublicKey key) {
         if (invitations.containsKey(key) || isWithdrawn(key) && role(key).isEmpty()) {
             String name = invitation(key).map(KnownInvitation::name).orElse("");
             return "the invitation " + (name.isEmpty() ? shortKey(key) : "for " + name + " (" + shortKey(key) + ")");
@@ -233,16 +233,16 @@ final class Roster {
 
     // ------------------------------------------------------------------ invitations
 
-    Collection<KnownInvitation> invitations() {
+    public Collection<KnownInvitation> invitations() {
         return invitations.values();
     }
 
-    Optional<KnownInvitation> invitation(PublicKey key) {
+    public Optional<KnownInvitation> invitation(PublicKey key) {
         return Optional.ofNullable(invitations.get(key));
     }
 
     /** The present and former members that an invitation has admitted. */
-    List<PublicKey> admittedBy(PublicKey invitation) {
+    public List<PublicKey> admittedBy(PublicKey invitation) {
         return entries.keySet().stream()
                 .filter(key -> provenance(key).invitation().equals(Optional.of(invitation)))
                 .toList();
@@ -261,7 +261,7 @@ final class Roster {
         return Duration.ofMillis(network.blockIntervalMillis().orElse(0L)).multipliedBy(blocks);
     }
 
-    State state(KnownInvitation invitation) {
+    public State state(KnownInvitation invitation) {
         if (isWithdrawn(invitation.key())) {
             return State.WITHDRAWN;
         }
@@ -300,7 +300,7 @@ final class Roster {
         return isCritical ? answer.value().rules().adminsNeeded() : 1;
     }
 
-    boolean isWithdrawn(PublicKey key) {
+    public boolean isWithdrawn(PublicKey key) {
         return entry(key).filter(MemberAnswer::withdrawn).isPresent();
     }
 }

@@ -79,7 +79,8 @@ public final class MemberName {
         return SPACES.splitAsStream(plain(text)).allMatch(plain(name)::contains);
     }
 
-    private static String plain(String name) {
+    /** A shown name in lower case and without accents, as {@link #isSimilar} compares it. */
+    public static String plain(String name) {
         String lower = Normalizer.normalize(essence(name), Normalizer.Form.NFD).toLowerCase(Locale.ROOT);
         return SPACES.matcher(ACCENTS.matcher(lower).replaceAll(""))
                 .replaceAll(" ")

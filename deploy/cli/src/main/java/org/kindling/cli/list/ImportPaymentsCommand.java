@@ -1,0 +1,165 @@
+package org.kindling.cli.list;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.crypto.KeyPair;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.Check;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerText;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.cli.list.csv.Table;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling import payments}. */
+@Command(
+        name = "payments",
+        description = {
+            "Pay each row of a CSV file, after a preview.",
+            "The columns are name (or address) and amount, and if you like reference, kind, category and date. A row"
+                    + " is paid once, however often the command is repeated."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling import payments refunds.csv club/founder.wallet --kind expense --data me",
+            "  kindling import payments trainers.csv club/founder.wallet --batch 2027-02 --yes --data me"
+        })
+final class ImportPaymentsCommand implements Runnable {
+    @Mixin
+    private ListOption list;
+
+    @Parameters(index = "1", paramLabel = "WALLET", description = "Wallet that pays, or the data directory of a peer.")
+    private Path wallet;
+
+    @Option(
+            names = "--account",
+            paramLabel = AccountArgument.LABEL,
+            description = "Account that has made this wallet one of its signers, " + AccountArgument.FORMS
+                    + " (default: the wallet's own).")
+    private @Nullable String account;
+
+    @Option(
+            names = "--batch",
+            paramLabel = "NAME",
+            converter = LedgerText.class,
+            description = "Name of this run of a list that is paid again and again, such as 2027-02. A row is paid"
+                    + " once under each name.")
+    private String batch = "";
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            defaultValue = "payment",
+            converter = PurposeOption.Kind.class,
+            description = "Kind of the rows that have none: " + PurposeOption.KINDS + " (default: ${DEFAULT-VALUE}).")
+    private Purpose.Kind kind;
+
+    @Mixin
+    private PurposeOption purpose;
+
+    @Mixin
+    private DateOrderOption dates;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private Dispatch dispatch;
+
+    @Override
+    public void run() {
+        Table table = list.read(PaymentList.LAYOUT, dispatch.printer());
+        Club club = dispatch.club("an import of payments");
+        KeyPair key = passphrase.readAny(wallet);
+        LedgerWords words = club.words();
+        Actor actor = Actor.of(
+                club,
+                wallet,
+                key,
+                account == null ? key.publicKey() : words.accounts().key(account));
+        BookingImport bookings = new BookingImport(list, dispatch, club, actor);
+        PaymentList.Terms terms =
+                new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), batch, dates.order());
+        Payers names = Payers.of(club);
+        List<BookingRow> rows = bookings
+                .compared(PaymentList.read(table, terms, text -> recipient(text, names, words)))
+                .stream()
+                .map(row -> row.state() == RowState.NEW ? checked(row, club, actor, bookings.ledger()) : row)
+                .toList();
+        bookings.run(rows, advice(rows));
+    }
+
+    /** A cell never names a file, as an argument may. */
+    private static Address recipient(String text, Payers names, LedgerWords words) {
+        try {
+            if (LedgerArguments.isAddress(words.prefix(), text)) {
+                return LedgerArguments.parse(words.prefix(), text);
+            }
+            if (words.accounts().named(text).isPresent()) {
+                return words.accounts().recipient(text);
+            }
+            List<Payers.Member> respelled = names.called(text);
+            Check.argument(
+                    respelled.size() == 1, "'%s' is no name in 'kindling member list', and no address", text);
+            return words.accounts().recipient(respelled.get(0).name());
+        } catch (CommandFailed e) {
+            if (e.exitCode() != ExitCode.USAGE) {
+                throw e;
+            }
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static BookingRow checked(BookingRow row, Club club, Actor actor, BookedRows ledger) {
+        Purpose.Kind kind = row.item().orElseThrow().purpose().kind();
+        Address to = row.recipient().orElseThrow();
+        if (to.equals(Address.of(actor.account()))) {
+            return row.as(RowState.BAD, "the recipient is the account that pays");
+        }
+        if (kind.isFromTreasury() && !club.isTreasury(actor.account())) {
+            return row.as(
+                    RowState.BAD,
+                    "only the treasury pays this kind; its signers add --account " + club.treasury().address());
+        }
+        if (kind.isToTreasury() && !to.equals(Address.of(club.treasury().key()))) {
+            return row.as(RowState.BAD, "only the treasury receives this kind");
+        }
+        Optional<String> earlier = ledger.equalPayments(row).stream()
+                .flatMap(line -> line.time().stream())
+                .findFirst()
+                .map(time -> "got the same amount on " + LocalDate.ofInstant(time, ZoneId.systemDefault()));
+        return row.note().isEmpty()
+                ? row.as(RowState.NEW, club.words().warning(to).or(() -> earlier).orElse(""))
+                : row;
+    }
+
+    private List<String> advice(List<BookingRow> rows) {
+        List<String> advice = new ArrayList<>();
+        if (rows.stream().anyMatch(row -> row.state() == RowState.BOOKED_BEFORE)) {
+            advice.add("rows that were booked before are not paid again; if they are due once more, as in the next"
+                    + " month, give that run " + (batch.isEmpty() ? "a" : "another") + " name with --batch NAME");
+        }
+        if (!batch.isEmpty() && rows.stream().anyMatch(row -> row.state() == RowState.NEW)) {
+            advice.add("the new rows are paid as batch '" + batch + "', also if they were paid under another name");
+        }
+        return advice;
+    }
+}

@@ -1,0 +1,131 @@
+package org.kindling.cli.list.csv;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.kindling.files.TextFile;
+import org.kindling.protocol.Check;
+
+/** Turns the bytes of a CSV file (RFC 4180, with any separator) into rows of cells. */
+final class CsvText {
+    private static final int ROWS_MAX = 10_000;
+    private static final int CELLS_MAX = 1_000;
+    private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\u200b]+");
+
+    /** What UTF-8, and the code pages of DOS and the Macintosh, look like when they are read as Windows-1252. */
+    private static final Pattern MISREAD =
+            Pattern.compile("\\ufffd|Ã[\\u00a0-\\u00bfŸ]|\\p{L}[„”‚†‡ˆ‰]\\p{Ll}|\\p{Ll}[ŸŠŽ]|Ÿ\\p{Ll}");
+
+    private final String text;
+    private final char separator;
+    private int position;
+    private int line = 1;
+
+    /**
+     * A row that is not empty.
+     *
+     * @param line of the file, on which it begins
+     * @param cells each on one line, without white space around it
+     */
+    record Cells(int line, List<String> cells) {}
+
+    private CsvText(String text, char separator) {
+        this.text = text;
+        this.separator = separator;
+    }
+
+    /** Reads UTF-8, UTF-16 or Windows-1252; all lines then end with a line feed. */
+    static String decode(byte[] content) {
+        String start = new String(content, 0, Math.min(content.length, 64), StandardCharsets.ISO_8859_1);
+        Check.argument(
+                !start.startsWith("PK\3\4") && !start.startsWith("\u00d0\u00cf\u0011\u00e0"),
+                "it is a workbook (.xlsx, .xls or .ods); open it, and save the sheet as CSV");
+        Check.argument(
+                !start.matches("(?is)(\u00ef\u00bb\u00bf)?\\s*(%PDF|<\\?xml|<html|<!doctype|OFXHEADER|:20:).*"),
+                "it is PDF, XML, HTML, OFX or MT940; export it as CSV");
+        try {
+            return Normalizer.normalize(TextFile.decode(content), Normalizer.Form.NFC);
+        } catch (TextFile.NotText notUnicode) {
+            String text = new String(content, Charset.forName("windows-1252")).replaceAll("\\r\\n?", "\n");
+            Check.argument(text.indexOf('\0') < 0, "it is not text; save the sheet as CSV");
+            Matcher misread = MISREAD.matcher(text);
+            if (misread.find()) {
+                throw new IllegalArgumentException(
+                        "line " + text.substring(0, misread.end()).lines().count()
+                                + " is in an unknown encoding, or in another one than the rest; save the file as"
+                                + " CSV UTF-8",
+                        notUnicode);
+            }
+            return text;
+        }
+    }
+
+    static List<Cells> rows(String text, char separator) {
+        CsvText reader = new CsvText(text, separator);
+        List<Cells> rows = new ArrayList<>();
+        while (reader.position < text.length()) {
+            Cells row = reader.row();
+            if (!row.cells().stream().allMatch(String::isEmpty)) {
+                rows.add(row);
+            }
+            Check.argument(rows.size() <= ROWS_MAX, "it has more than %s rows; divide it", ROWS_MAX);
+        }
+        return rows;
+    }
+
+    private Cells row() {
+        int first = line;
+        List<String> cells = new ArrayList<>();
+        do {
+            cells.add(SPACES.matcher(cell()).replaceAll(" ").strip());
+            Check.argument(cells.size() <= CELLS_MAX, "line %s has more than %s cells", first, CELLS_MAX);
+        } while (take(separator));
+        take('\n');
+        line++;
+        return new Cells(first, cells);
+    }
+
+    /** As in spreadsheets, a quotation mark is special only at the start of a cell. */
+    private String cell() {
+        while (isAt(' ')) {
+            position++;
+        }
+        int first = line;
+        String quoted = take('"') ? quoted() : "";
+        int start = position;
+        while (position < text.length() && !isAt(separator) && !isAt('\n')) {
+            position++;
+        }
+        String rest = text.substring(start, position);
+        Check.argument(line == first || rest.isBlank(), "a quotation mark in line %s is not closed", first);
+        return quoted + rest;
+    }
+
+    private String quoted() {
+        int first = line;
+        StringBuilder cell = new StringBuilder();
+        while (true) {
+            Check.argument(position < text.length(), "a quotation mark in line %s is not closed", first);
+            char next = text.charAt(position++);
+            if (next == '"' && !take('"')) {
+                return cell.toString();
+            }
+            line += next == '\n' ? 1 : 0;
+            cell.append(next);
+        }
+    }
+
+    private boolean isAt(char expected) {
+        return position < text.length() && text.charAt(position) == expected;
+    }
+
+    private boolean take(char expected) {
+        boolean isThere = isAt(expected);
+        position += isThere ? 1 : 0;
+        return isThere;
+    }
+}

@@ -1,0 +1,37 @@
+package org.kindling.cli.list;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.util.List;
+import java.util.function.Function;
+
+/** Any file is refused with a cause, or gives rows whose marks all differ. */
+class ListFuzzTest {
+    @FuzzTest(maxDuration = "60s")
+    void file(byte[] bytes) {
+        check(bytes);
+    }
+
+    static void check(byte[] bytes) {
+        assertThat(rows(Lists::members, bytes))
+                .filteredOn(person -> person.state() == RowState.NEW)
+                .extracting(MemberList.Person::name)
+                .doesNotHaveDuplicates();
+        for (List<BookingRow> rows : List.of(rows(Lists::payments, bytes), rows(Lists::deposits, bytes))) {
+            assertThat(rows).extracting(BookingRow::line).isSorted().doesNotHaveDuplicates();
+            assertThat(Lists.items(rows)).extracting(BookingRow.Item::mark).doesNotHaveDuplicates();
+            assertThat(Lists.items(rows)).noneMatch(item -> item.amount().isZero());
+        }
+    }
+
+    private static <R> List<R> rows(Function<byte[], List<R>> reader, byte[] bytes) {
+        try {
+            return reader.apply(bytes);
+        } catch (IllegalArgumentException refused) {
+            assertThat(refused).isExactlyInstanceOf(IllegalArgumentException.class);
+            assertThat(refused.getMessage()).isNotBlank();
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.kindling.cli.list;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.protocol.Unit;
+
+/** The three readers, for a network in euros in which each name has an account. */
+final class Lists {
+    static final Unit EUROS = new Unit("EUR", 2);
+
+    private Lists() {}
+
+    static List<MemberList.Person> members(byte[] file) {
+        return MemberList.read(Table.read(file, MemberList.LAYOUT, Map.of()), line -> false);
+    }
+
+    static List<BookingRow> payments(byte[] file, String batch, Map<Column, String> columns) {
+        return PaymentList.read(
+                Table.read(file, PaymentList.LAYOUT, columns),
+                new PaymentList.Terms(EUROS, "kd", Purpose.NONE, batch, Optional.empty()),
+                name -> new Address(Hash.sha256(utf8(name)).bytes().slice(0, Address.SIZE)));
+    }
+
+    static List<BookingRow> payments(byte[] file) {
+        return payments(file, "", Map.of());
+    }
+
+    static List<BookingRow> deposits(byte[] file) {
+        return BankList.read(
+                        Table.read(file, BankList.LAYOUT, Map.of()),
+                        new BankList.Terms(EUROS, "EUR", "", Optional.empty()))
+                .stream()
+                .map(BankList.Entry::row)
+                .toList();
+    }
+
+    static List<BookingRow.Item> items(List<BookingRow> rows) {
+        return rows.stream().flatMap(row -> row.item().stream()).toList();
+    }
+
+    static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

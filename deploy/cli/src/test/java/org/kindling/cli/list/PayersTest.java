@@ -1,0 +1,40 @@
+package org.kindling.cli.list;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PayersTest {
+    private static final List<String> NAMES =
+            List.of("Anna Müller", "Anna Müller-Lang", "Ben Müller", "Jan", "Cleo", "Cleo B.", "José Strauß", "Dora");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        MUELLER, ANNA        | Beitrag Jan 2021             | Anna Müller
+        Dr. Anna Eva Muller  | ''                           | Anna Müller
+        ANNA MUELLER-LANG    | ''                           | Anna Müller-Lang
+        ''                   | VIR SEPA STRAUSS JOSE COTIS  | José Strauß
+        Eva Fremd            | dues for Ben Müller          | Ben Müller
+        Jan Berg             | ''                           | Jan
+        Dora Berg            | ''                           | Dora
+        Cleo                 | ''                           | Cleo
+        Anna Müller          | kd1 ACCOUNT2                 | Ben Müller
+        Anna Müller          | dues for Ben Müller          | Anna Müller+Ben Müller
+        Anna und Ben Müller  | ''                           | Anna Müller+Ben Müller
+        Cleo Berg            | ''                           | Cleo+Cleo B.
+        Annabell Müller      | Pandora                      | ''
+        Eva Müller           | Beitrag Jan                  | ''
+        """)
+    void aTransferMeansAllMembersThatItNames(String payer, String text, String meant) {
+        Payers payers = new Payers(IntStream.range(0, NAMES.size())
+                .mapToObj(index -> new Payers.Member(NAMES.get(index), "kd1account" + index, true))
+                .toList());
+
+        assertThat(payers.meant(payer, text).stream().map(Payers.Member::name).collect(Collectors.joining("+")))
+                .isEqualTo(meant);
+    }
+}

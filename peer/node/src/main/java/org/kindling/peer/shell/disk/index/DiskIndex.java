@@ -414,9 +414,10 @@ public final class DiskIndex extends Index {
 
     private HistoryLine withReference(HistoryLine line) {
         return line.transaction()
-                .filter(Payloads::isTransfer)
-                .flatMap(
-                        payment -> PaymentReference.within(payment).or(() -> reference(payment.id(), payment.sender())))
+                .flatMap(payment -> PaymentReference.within(payment)
+                        .or(() -> Payloads.isTransfer(payment)
+                                ? reference(payment.id(), payment.sender())
+                                : Optional.empty()))
                 .map(line::withReference)
                 .orElse(line);
     }

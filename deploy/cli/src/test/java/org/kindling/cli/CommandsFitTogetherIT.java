@@ -36,6 +36,8 @@ final class CommandsFitTogetherIT {
     private static final Map<String, String> WITH_ACCOUNT = Map.ofEntries(
             Map.entry("wallet balance ACCOUNT", "%s --json"),
             Map.entry("wallet history ACCOUNT", "%s --json"),
+            Map.entry("import payments --account", "~/list.csv ~/guest.wallet --account %s"),
+            Map.entry("import deposits --assign", "~/list.csv ~/club/founder.wallet --assign 2=%s --dry-run --json"),
             Map.entry("wallet keys ACCOUNT", "%s"),
             Map.entry("watch ACCOUNT", "%s --after 0 --count 1"),
             Map.entry("wallet send --to", "~/club/founder.wallet --to %s=1 --wait logged --json"),
@@ -75,6 +77,9 @@ final class CommandsFitTogetherIT {
             Map.entry("confirm date", "2001-01-01"),
             Map.entry("confirm first-start", ""),
             Map.entry("doctor", ""),
+            Map.entry("import deposits", "~/list.csv ~/club/founder.wallet --dry-run"),
+            Map.entry("import members", "~/list.csv --computers --dry-run" + ADMIN),
+            Map.entry("import payments", "~/list.csv ~/club/founder.wallet --dry-run"),
             Map.entry("invite approve", "~/invitation.txt" + ADMIN),
             Map.entry("invite create", ADMIN),
             Map.entry("invite list", ""),
@@ -127,6 +132,7 @@ final class CommandsFitTogetherIT {
         club = Networks.withOneValidator(directory, "--profile private");
         proxy = new ForwardingProxy(club.me().api().base());
         club.join("Cleo");
+        Files.writeString(directory.resolve("list.csv"), "date,name,amount\n2021-01-13,Ben,1\n");
         for (String name : List.of("ben", "guest", "shared")) {
             club.run("wallet new ~/" + name + ".wallet").ok();
         }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.kindling.tracker.Patience;
-import org.kindling.cli.option.WalletLinks;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.option.WalletLinks;
+import org.kindling.tracker.Patience;
 
 /** Lists become members, deposits and payments, and a repeated import does nothing twice. */
 final class ImportIT {
@@ -35,7 +35,10 @@ final class ImportIT {
     void found() throws IOException {
         club = TestNetwork.found(directory, "club", "--profile private --slot 500ms --unit EUR --decimals 2");
         club.me().servingWalletsAt("127.0.0.1").start(club.asFounder());
-        club.me().await("it is a member", status -> status.at("/membership/role").asText().equals("member"));
+        club.me()
+                .await(
+                        "it is a member",
+                        status -> status.at("/membership/role").asText().equals("member"));
         write("members.csv", "Vorname;Name\nAnna;Müller\nBen;Ott\n<script>;=1+1\n");
     }
 
@@ -65,7 +68,11 @@ final class ImportIT {
                 """);
         List<String> links = invite();
         Path sheet = directory.resolve("members.invitations.html");
-        assertThat(sheet).content().contains(links).contains("&lt;script&gt; =1+1").doesNotContain("<script");
+        assertThat(sheet)
+                .content()
+                .contains(links)
+                .contains("&lt;script&gt; =1+1")
+                .doesNotContain("<script");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(sheet)))
                 .isEqualTo("rw-------");
 
@@ -159,7 +166,8 @@ final class ImportIT {
     @Tag("processes")
     void anExpiredCodeIsRenewed() throws IOException {
         club.me().admin("import members ~/members.csv --expires 1s --yes").ok();
-        Patience.until("all have expired", () -> !club.me().run("invite list").out().matches("(?s).*(Anna|Ben|script).*"));
+        Patience.until(
+                "all have expired", () -> !club.me().run("invite list").out().matches("(?s).*(Anna|Ben|script).*"));
 
         club.play("""
                 admin@me$ import members ~/members.csv --dry-run
@@ -169,7 +177,8 @@ final class ImportIT {
     }
 
     private List<String> invite() throws IOException {
-        JsonNode result = club.me().admin("import members ~/members.csv --yes --json").json();
+        JsonNode result =
+                club.me().admin("import members ~/members.csv --yes --json").json();
         return result.path("rows").findValuesAsText("link");
     }
 

@@ -6,21 +6,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.cli.list.csv.AmountColumn;
-import org.kindling.protocol.Check;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.DateColumn;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Purpose;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.list.csv.Words;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Purpose;
 
 /** Finds the money that has arrived in a bank's list of transactions. */
 final class BankList {
     static final Table.Layout LAYOUT = new Table.Layout(
-            List.of(List.of(Column.DATE), List.of(Column.AMOUNT, Column.CREDIT), List.of(Column.PAYER, Column.REFERENCE)),
+            List.of(
+                    List.of(Column.DATE),
+                    List.of(Column.AMOUNT, Column.CREDIT),
+                    List.of(Column.PAYER, Column.REFERENCE)),
             List.of(Column.DEBIT, Column.DIRECTION, Column.CURRENCY, Column.STATUS));
 
     private static final Pattern OUTGOING = Pattern.compile("s|d|dr|db|dbit|debit|soll|ausgang|belastung|debe|cargo");
@@ -73,8 +76,8 @@ final class BankList {
             Optional<String> ignored = whyIgnored(row, subject);
             return new Entry(
                     ignored.map(cause -> BookingRow.without(row.line(), RowState.SKIPPED, subject, cause))
-                            .orElseGet(() ->
-                                    new BookingRow(row.line(), RowState.UNMATCHED, subject, "", Optional.of(item(row)))),
+                            .orElseGet(() -> new BookingRow(
+                                    row.line(), RowState.UNMATCHED, subject, "", Optional.of(item(row)))),
                     payer,
                     text);
         } catch (IllegalArgumentException e) {
@@ -88,10 +91,13 @@ final class BankList {
         boolean hasAmount = Stream.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT)
                 .anyMatch(column -> !row.cell(column).isEmpty());
         boolean isDated = DateColumn.mayBeDate(row.cell(Column.DATE));
-        if (UNSETTLED.matcher(Words.plain(row.cell(Column.STATUS)) + ", " + date).find()) {
+        if (UNSETTLED
+                .matcher(Words.plain(row.cell(Column.STATUS)) + ", " + date)
+                .find()) {
             return Optional.of("pending or cancelled");
         }
-        if (!isDated && (!hasAmount || row.isSumOrComment() || BALANCE.matcher(date).find())) {
+        if (!isDated
+                && (!hasAmount || row.isSumOrComment() || BALANCE.matcher(date).find())) {
             return Optional.of("no transaction");
         }
         if (date.isEmpty()) {

@@ -6,26 +6,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.RequestAnswer;
-import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.cli.transaction.Actor;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.cli.transaction.Club;
+import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
-import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.protocol.Fault;
-import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.client.HistoryQuery;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.api.PeerRoutes;
-import org.kindling.protocol.ledger.Request;
-import org.kindling.cli.option.WaitOption;
+import org.kindling.client.PeerClient;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 
 /** Asks a peer which rows an account has booked, or its signers have begun. */
 final class BookedRows {
@@ -59,11 +61,14 @@ final class BookedRows {
     /** Returns when the wallet has no transaction outside the chain, whose mark would not show yet. */
     void awaitWaiting() {
         Address sender = Address.of(actor.isShared() ? actor.key().publicKey() : actor.account());
-        WaitOption.untilNothingMissing("a block", BLOCK_TIMEOUT, () -> Optional.of(account(sender))
-                .map(account -> account.nextNonce() - account.nonce())
-                .filter(waiting -> waiting > 0)
-                .map(waiting -> "the peer still has " + Count.of(waiting, "transaction")
-                        + " of this wallet; 'kindling status' says why"));
+        WaitOption.untilNothingMissing(
+                "a block",
+                BLOCK_TIMEOUT,
+                () -> Optional.of(account(sender))
+                        .map(account -> account.nextNonce() - account.nonce())
+                        .filter(waiting -> waiting > 0)
+                        .map(waiting -> "the peer still has " + Count.of(waiting, "transaction")
+                                + " of this wallet; 'kindling status' says why"));
     }
 
     void requireFunds(long total) {
@@ -98,7 +103,8 @@ final class BookedRows {
         Payload.Booking booking = item.booking(item.to().orElse(account));
         Request own = actor.proposal(booking, booking.payments().get(0));
         List<RequestAnswer> requests = bySerial.getOrDefault(own.serial(), List.of());
-        if (requests.stream().anyMatch(request -> request.paid() > 0 || request.state() == RequestAnswer.State.ACTIVE)) {
+        if (requests.stream()
+                .anyMatch(request -> request.paid() > 0 || request.state() == RequestAnswer.State.ACTIVE)) {
             return row.as(RowState.BOOKED_BEFORE, "");
         }
         // Without a vote it may be the request of a member who has guessed the serial.
@@ -131,9 +137,16 @@ final class BookedRows {
                 .toList();
     }
 
+    /** Waits for the index, which follows the chain. */
     private List<HistoryAnswer.Line> history(Address recipient) {
-        return peer.query(client ->
-                        client.call(PeerRoutes.HISTORY.at(text(recipient)).with("count", HistoryQuery.COUNT_MAX)))
+        long height = peer.query(PeerClient::head).height();
+        ApiRoute.Target<Void, HistoryAnswer> page =
+                PeerRoutes.HISTORY.at(text(recipient)).with("count", HistoryQuery.COUNT_MAX);
+        return WaitOption.within(
+                        BLOCK_TIMEOUT,
+                        () -> Optional.of(peer.answer(page).value()).filter(answer -> answer.indexedTo() >= height))
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.NOT_READY, "the peer still builds its index; nothing was changed; try again later"))
                 .lines();
     }
 }

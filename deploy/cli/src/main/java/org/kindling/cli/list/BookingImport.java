@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.kindling.cli.transaction.Actor;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.cli.transaction.Club;
+import java.util.TreeMap;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
-import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.protocol.Fault;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.cli.support.Printer;
-import org.kindling.protocol.ledger.Purpose;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
-import java.util.TreeMap;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
 
 /** Shows the rows of a list, and books the new ones, each in a transaction of its own. */
 final class BookingImport {
@@ -176,9 +176,10 @@ final class BookingImport {
                     List.of("line", "state", "in the file", "to", "amount", "for", "note"),
                     rows.stream().map(this::cells).toList());
         }
-        printer.message(rows.isEmpty()
-                ? "the list has no rows"
-                : RowState.counts(rows.stream().map(BookingRow::state).toList()));
+        printer.message(
+                rows.isEmpty()
+                        ? "the list has no rows"
+                        : RowState.counts(rows.stream().map(BookingRow::state).toList()));
     }
 
     private List<String> cells(BookingRow row) {

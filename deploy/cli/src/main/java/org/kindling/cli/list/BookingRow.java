@@ -1,13 +1,13 @@
 package org.kindling.cli.list;
 
 import java.util.List;
+import java.util.Optional;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Purpose;
-import java.util.Optional;
 
 /**
  * A row of payments or deposits.

@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.LedgerText;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Purpose;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import org.kindling.cli.transaction.Actor;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.cli.transaction.Club;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.transaction.Dispatch;
-import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.option.LedgerArguments;
-import org.kindling.cli.option.LedgerText;
-import org.kindling.cli.key.PassphraseOption;
-import org.kindling.protocol.ledger.Purpose;
-import org.kindling.cli.transaction.PurposeOption;
-import org.kindling.cli.list.csv.Table;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling import deposits}. */
@@ -61,7 +61,11 @@ final class ImportDepositsCommand implements Runnable {
             description = "Currency of the rows to book, such as EUR (default: the unit of the network).")
     private @Nullable String currency;
 
-    @Option(names = "--category", paramLabel = "TEXT", converter = LedgerText.class, description = PurposeOption.CATEGORY)
+    @Option(
+            names = "--category",
+            paramLabel = "TEXT",
+            converter = LedgerText.class,
+            description = PurposeOption.CATEGORY)
     private String category = "";
 
     @Mixin
@@ -164,14 +168,16 @@ final class ImportDepositsCommand implements Runnable {
         Payers.Member member = meant.get(0);
         return member.isPresent()
                 ? row.to(LedgerArguments.parse(club.words().prefix(), member.address()), "")
-                : row.as(RowState.UNMATCHED, member.name() + " is no longer a member; its address: " + member.address());
+                : row.as(
+                        RowState.UNMATCHED, member.name() + " is no longer a member; its address: " + member.address());
     }
 
     /** Rationale: a bank words one transfer differently in each of its formats, which gives it another mark. */
     private static boolean isFromOtherExport(BookingRow row, List<BookingRow> rows, BookedRows ledger) {
         BookingRow.Item item = row.item().orElseThrow();
         long inLedger = ledger.equalPayments(row).stream()
-                .filter(line -> line.reference().equals(Optional.of(item.purpose().reference())))
+                .filter(line ->
+                        line.reference().equals(Optional.of(item.purpose().reference())))
                 .count();
         long inFile = rows.stream()
                 .filter(other -> other.state() == RowState.BOOKED_BEFORE)

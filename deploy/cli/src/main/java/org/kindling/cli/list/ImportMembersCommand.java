@@ -12,33 +12,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.list.MemberList.Person;
-import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.membership.Grant;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.member.AdminOption;
-import org.kindling.protocol.identity.Capsule;
+import org.kindling.cli.member.Roster;
+import org.kindling.cli.member.invitation.InvitationRecords;
+import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleAdvice;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WalletLinks;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
 import org.kindling.files.FileFailure;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Height;
-import org.kindling.cli.member.invitation.InvitationRecords;
-import org.kindling.cli.member.invitation.KnownInvitation;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
-import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.api.PeerRoutes;
-import org.kindling.cli.support.Printer;
-import org.kindling.cli.member.Roster;
-import org.kindling.api.status.StatusAnswer;
-import org.kindling.cli.list.csv.Table;
 import org.kindling.protocol.proof.WalletLink;
-import org.kindling.cli.option.WalletLinks;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kindling import members}. */
@@ -121,7 +121,8 @@ final class ImportMembersCommand implements Runnable {
         for (Person person : people) {
             if (ListedInvitations.isOnSheet(person)) {
                 KeyPair key = invitations.key(person.name());
-                Capsule capsule = admin.invitation(spec, key, content(person, key, spec, roster, status, lifetime), peer);
+                Capsule capsule =
+                        admin.invitation(spec, key, content(person, key, spec, roster, status, lifetime), peer);
                 KnownInvitation made =
                         KnownInvitation.of(capsule.invitation().orElseThrow().grant());
                 if (person.state() != RowState.INVITED_BEFORE) {

@@ -7,25 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.protocol.crypto.KeyPair;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.option.AccountArgument;
-import org.kindling.cli.transaction.Actor;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.Check;
-import org.kindling.cli.transaction.Club;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.transaction.Dispatch;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.key.PassphraseOption;
-import org.kindling.protocol.ledger.Purpose;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
-import org.kindling.cli.list.csv.Table;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Purpose;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling import payments}. */
@@ -99,11 +99,10 @@ final class ImportPaymentsCommand implements Runnable {
         PaymentList.Terms terms =
                 new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), batch, dates.order());
         Payers names = Payers.of(club);
-        List<BookingRow> rows = bookings
-                .compared(PaymentList.read(table, terms, text -> recipient(text, names, words)))
-                .stream()
-                .map(row -> row.state() == RowState.NEW ? checked(row, club, actor, bookings.ledger()) : row)
-                .toList();
+        List<BookingRow> rows =
+                bookings.compared(PaymentList.read(table, terms, text -> recipient(text, names, words))).stream()
+                        .map(row -> row.state() == RowState.NEW ? checked(row, club, actor, bookings.ledger()) : row)
+                        .toList();
         bookings.run(rows, advice(rows));
     }
 
@@ -117,8 +116,7 @@ final class ImportPaymentsCommand implements Runnable {
                 return words.accounts().recipient(text);
             }
             List<Payers.Member> respelled = names.called(text);
-            Check.argument(
-                    respelled.size() == 1, "'%s' is no name in 'kindling member list', and no address", text);
+            Check.argument(respelled.size() == 1, "'%s' is no name in 'kindling member list', and no address", text);
             return words.accounts().recipient(respelled.get(0).name());
         } catch (CommandFailed e) {
             if (e.exitCode() != ExitCode.USAGE) {
@@ -137,7 +135,8 @@ final class ImportPaymentsCommand implements Runnable {
         if (kind.isFromTreasury() && !club.isTreasury(actor.account())) {
             return row.as(
                     RowState.BAD,
-                    "only the treasury pays this kind; its signers add --account " + club.treasury().address());
+                    "only the treasury pays this kind; its signers add --account "
+                            + club.treasury().address());
         }
         if (kind.isToTreasury() && !to.equals(Address.of(club.treasury().key()))) {
             return row.as(RowState.BAD, "only the treasury receives this kind");
@@ -147,7 +146,8 @@ final class ImportPaymentsCommand implements Runnable {
                 .findFirst()
                 .map(time -> "got the same amount on " + LocalDate.ofInstant(time, ZoneId.systemDefault()));
         return row.note().isEmpty()
-                ? row.as(RowState.NEW, club.words().warning(to).or(() -> earlier).orElse(""))
+                ? row.as(
+                        RowState.NEW, club.words().warning(to).or(() -> earlier).orElse(""))
                 : row;
     }
 

@@ -13,13 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.files.Draft;
-import org.kindling.cli.support.ExitCode;
-import org.kindling.files.FileFailure;
-import org.kindling.cli.support.NewFile;
-import org.kindling.protocol.proof.WalletLink;
 import java.util.stream.Collectors;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.NewFile;
+import org.kindling.files.Draft;
+import org.kindling.files.FileFailure;
+import org.kindling.protocol.proof.WalletLink;
 
 /** A page of invitations to print and cut apart; it loads nothing, and runs no script. */
 final class InvitationSheet {
@@ -81,7 +81,9 @@ final class InvitationSheet {
     static void write(Path file, String club, List<Card> cards) {
         String sections = cards.stream().map(card -> section(club, card)).collect(Collectors.joining());
         try {
-            Draft.rewrite(file, String.format(Locale.ROOT, PAGE, escaped(club), sections).getBytes(StandardCharsets.UTF_8));
+            Draft.rewrite(
+                    file,
+                    String.format(Locale.ROOT, PAGE, escaped(club), sections).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw failure(file, e);
         }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Option;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.files.FileFailure;
 import org.kindling.cli.support.Printer;
-import org.kindling.protocol.Slug;
-import org.kindling.cli.list.csv.Table;
-import org.kindling.cli.key.Terminal;
+import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
+import org.kindling.protocol.Slug;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The file of an import, how it is read, and the confirmation. */

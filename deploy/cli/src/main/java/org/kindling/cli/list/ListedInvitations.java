@@ -3,15 +3,15 @@ package org.kindling.cli.list;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.cli.list.MemberList.Person;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.api.member.MemberAnswer;
-import org.kindling.protocol.identity.NetworkId;
 import org.kindling.api.member.People;
-import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.cli.list.MemberList.Person;
 import org.kindling.cli.member.Roster;
+import org.kindling.cli.member.invitation.KnownInvitation;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 
 /**
  * The invitations that one administrator gives to the names of lists.
@@ -34,8 +34,9 @@ final class ListedInvitations {
 
     KeyPair key(String name) {
         Hash person = Hash.sha256(MemberList.identity(name).getBytes(StandardCharsets.UTF_8));
-        return KeyPair.fromSeed(Hash.sha256(TAG, admin.seed().toArray(), network.hash().toArray(), person.toArray())
-                .bytes());
+        return KeyPair.fromSeed(
+                Hash.sha256(TAG, admin.seed().toArray(), network.hash().toArray(), person.toArray())
+                        .bytes());
     }
 
     static boolean isOnSheet(Person person) {
@@ -47,8 +48,7 @@ final class ListedInvitations {
         PublicKey own = key(person.name()).publicKey();
         List<PublicKey> admitted = roster.admittedBy(own);
         List<PublicKey> joined = roster.people().members().stream()
-                .filter(member -> isSame(People.name(member), person)
-                        || admitted.contains(member.key()))
+                .filter(member -> isSame(People.name(member), person) || admitted.contains(member.key()))
                 .map(MemberAnswer::key)
                 .toList();
         Optional<PublicKey> present =

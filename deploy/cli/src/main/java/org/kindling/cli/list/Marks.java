@@ -2,8 +2,8 @@ package org.kindling.cli.list;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import org.kindling.protocol.crypto.Hash;
 import java.util.Map;
+import org.kindling.protocol.crypto.Hash;
 
 /**
  * Gives each row of one file its mark: the hash of what it means, and of its number among equal rows.

@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import org.kindling.protocol.Check;
 import org.kindling.cli.list.csv.Column;
-import org.kindling.protocol.membership.MemberName;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.list.csv.Words;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.membership.Grant;
+import org.kindling.protocol.membership.MemberName;
 
 /** Reads a list of names. */
 final class MemberList {
@@ -50,7 +50,7 @@ final class MemberList {
     }
 
     private static void requireName(String name) {
-        Check.argument(!name.matches("[\\p{P}\\d ]*"), "no name");
+        Check.argument(name.matches(".*[\\p{L}\\p{So}].*"), "no name");
         Check.argument(!Words.isDamaged(name), "the name has damaged letters; save the file as CSV UTF-8");
         Grant.requireName(MemberName.stored(name));
     }

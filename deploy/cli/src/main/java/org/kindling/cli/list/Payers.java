@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.kindling.cli.transaction.Club;
-import org.kindling.cli.list.csv.DateColumn;
+import java.util.stream.Stream;
 import org.kindling.api.member.MemberAnswer;
-import org.kindling.protocol.membership.MemberName;
 import org.kindling.api.member.People;
 import org.kindling.api.member.RoleName;
+import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.cli.list.csv.Words;
-import java.util.stream.Stream;
+import org.kindling.cli.transaction.Club;
+import org.kindling.protocol.membership.MemberName;
 
 /** Finds the members that the payer and the text of a bank transfer name. */
 final class Payers {
@@ -57,8 +57,8 @@ final class Payers {
         List<MemberAnswer> present = club.people();
         Stream<MemberAnswer> former = club.members().stream()
                 .filter(member -> member.role() == RoleName.NONE && !club.isTreasury(member.key()))
-                .filter(member ->
-                        present.stream().noneMatch(other -> MemberName.isSimilar(People.name(other), People.name(member))));
+                .filter(member -> present.stream()
+                        .noneMatch(other -> MemberName.isSimilar(People.name(other), People.name(member))));
         return new Payers(Stream.concat(present.stream(), former)
                 .map(member ->
                         new Member(People.name(member), club.address(member.key()), member.role() != RoleName.NONE))
@@ -89,9 +89,8 @@ final class Payers {
         List<Word> ofText = Word.in(text);
         List<Candidate> asPayer = such(each -> isPart(each.words(), ofPayer));
         List<Candidate> inText = such(each -> isNamed(each.words(), ofText));
-        List<Candidate> found = Stream.concat(asPayer.stream(), inText.stream())
-                .distinct()
-                .toList();
+        List<Candidate> found =
+                Stream.concat(asPayer.stream(), inText.stream()).distinct().toList();
         // "Anna" and "Anna Ott" are only parts of "Anna Ott-Berg".
         List<Candidate> longest = found.stream()
                 .filter(each -> !isPartOfAnother(each, asPayer.contains(each) ? asPayer : found))

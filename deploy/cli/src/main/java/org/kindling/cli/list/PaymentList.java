@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.cli.list.csv.AmountColumn;
-import org.kindling.protocol.Check;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.DateColumn;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.cli.option.LedgerArguments;
-import org.kindling.protocol.ledger.Purpose;
-import org.kindling.cli.transaction.PurposeOption;
-import org.kindling.protocol.Slug;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.list.csv.Words;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Purpose;
 
 /** Reads a list of payments: a recipient and an amount in each row. */
 final class PaymentList {
@@ -63,7 +63,8 @@ final class PaymentList {
         return rows;
     }
 
-    private BookingRow row(Table.Row row, String subject, Function<String, Address> recipients, List<BookingRow> above) {
+    private BookingRow row(
+            Table.Row row, String subject, Function<String, Address> recipients, List<BookingRow> above) {
         if (row.isSumOrComment()) {
             return BookingRow.without(row.line(), RowState.SKIPPED, subject, "a sum or a comment");
         }

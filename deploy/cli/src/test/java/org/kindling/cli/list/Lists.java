@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.cli.list.csv.Column;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Purpose;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Purpose;
 
 /** The three readers, for a network in euros in which each name has an account. */
 final class Lists {

@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.kindling.protocol.ledger.Amount;
 import org.junit.jupiter.api.Test;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.protocol.crypto.Hash;
@@ -213,13 +212,20 @@ final class SavedListsTest {
     @Test
     void anUnreadableFileIsRefusedWithTheCause() {
         Map.of(
-                        "PK\3\4\24\0", "workbook",
-                        "%PDF-1.7", "export it as CSV",
-                        "\n\n", "empty",
-                        "Name;Amount\n\"Anna;5\n\"Ben\";6", "quotation mark in line 2",
-                        "Name;Was\nAnna;5", "--column amount=HEADING",
-                        "Name;Amount\nJÃ¶rg;5\nJörg;5", "line 2 is in an unknown encoding",
-                        "Name;Amount\n" + "A;1\n".repeat(10_000), "more than 10000 rows")
+                        "PK\3\4\24\0",
+                        "workbook",
+                        "%PDF-1.7",
+                        "export it as CSV",
+                        "\n\n",
+                        "empty",
+                        "Name;Amount\n\"Anna;5\n\"Ben\";6",
+                        "quotation mark in line 2",
+                        "Name;Was\nAnna;5",
+                        "--column amount=HEADING",
+                        "Name;Amount\nJÃ¶rg;5\nJörg;5",
+                        "line 2 is in an unknown encoding",
+                        "Name;Amount\n" + "A;1\n".repeat(10_000),
+                        "more than 10000 rows")
                 .forEach((file, cause) -> assertThatThrownBy(() -> payments(file.getBytes(StandardCharsets.ISO_8859_1)))
                         .hasMessageContaining(cause));
     }

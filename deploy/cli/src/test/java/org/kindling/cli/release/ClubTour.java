@@ -67,6 +67,7 @@ final class ClubTour {
                 see.run("wallet send " + FOUNDER + " --to {anna}=25 --reference dues" + ME + FINAL)
                         .path("id"));
         read();
+        lists();
         see.printed(JOIN, dora.ready());
         see.printed(HOST, host.ready());
         see.run("stop --data {dir}/host");
@@ -99,6 +100,15 @@ final class ClubTour {
             see.get("{choir}/v1/" + path, NO_TOKEN);
         }
         see.run("watch {anna} --after 0 --count 1" + ME);
+    }
+
+    private void lists() throws IOException {
+        Files.writeString(directory.resolve("names.csv"), "name\nAnna\nEmil\n");
+        Files.writeString(
+                directory.resolve("list.csv"), "date,name,amount,reference\n2021-01-13,Anna,1,tea\n,Sum,1,\n");
+        see.run("import members {dir}/names.csv --yes" + ADMIN);
+        see.run("import payments {dir}/list.csv " + FOUNDER + " --dry-run" + ME);
+        see.run("import deposits {dir}/list.csv " + FOUNDER + " --yes" + ME);
     }
 
     private void keys() throws IOException {

@@ -1,5 +1,6 @@
 package org.kindling.cli.list.csv;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -71,21 +72,22 @@ public final class Table {
         for (List<Cells> rows : readings) {
             for (int i = 0; i < Math.min(rows.size(), TITLES_MAX + 1); i++) {
                 List<String> headings = rows.get(i).cells();
-                candidates.add(new Table(
-                        headings, positions(headings, layout, chosen), rows.subList(i + 1, rows.size())));
+                candidates.add(
+                        new Table(headings, positions(headings, layout, chosen), rows.subList(i + 1, rows.size())));
             }
         }
         Comparator<Table> byFit = Comparator.comparingLong((Table table) -> table.recognised(layout, chosen));
         Optional<Table> best = candidates.stream()
                 .filter(table -> table.recognised(layout, chosen) > 0
                         && table.missing(layout, chosen).isEmpty())
-                .max(byFit.thenComparingInt(table -> table.body.size()).thenComparingInt(table -> table.headings.size()));
+                .max(byFit.thenComparingInt(table -> table.body.size())
+                        .thenComparingInt(table -> table.headings.size()));
         return best.or(() -> withoutHeadings(readings, layout, chosen)).orElseThrow(() -> {
             Table closest = candidates.stream()
                     .max(byFit.thenComparingInt(table -> table.headings.size()))
                     .orElseThrow();
-            String column = Slug.of(
-                    closest.missing(layout, chosen).orElse(layout.all().get(0)));
+            String column =
+                    Slug.of(closest.missing(layout, chosen).orElse(layout.all().get(0)));
             return new IllegalArgumentException("no column for the " + column + " is among the headings '"
                     + Printable.of(String.join("', '", closest.headings), 200) + "'; name it with --column " + column
                     + "=HEADING, or with its number, as in --column " + column + "=2");
@@ -122,16 +124,15 @@ public final class Table {
     }
 
     /** Where the numbers of the columns are given, or a list of names has nothing else. */
-    private static Optional<Table> withoutHeadings(List<List<Cells>> readings, Layout layout, Map<Column, String> chosen) {
+    private static Optional<Table> withoutHeadings(
+            List<List<Cells>> readings, Layout layout, Map<Column, String> chosen) {
         boolean isOneColumn = readings.stream()
                 .flatMap(List::stream)
                 .allMatch(row -> row.cells().stream().skip(1).allMatch(String::isEmpty));
         Map<Column, String> numbers =
                 chosen.isEmpty() && isOneColumn ? Map.of(layout.all().get(0), "1") : chosen;
         Map<Column, List<Integer>> positions = positions(List.of(), layout, numbers);
-        int last = positions.values().stream()
-                .flatMap(List::stream)
-                .reduce(1, Math::max);
+        int last = positions.values().stream().flatMap(List::stream).reduce(1, Math::max);
         return readings.stream()
                 .max(Comparator.comparingLong(rows ->
                         rows.stream().filter(row -> row.cells().size() > last).count()))
@@ -139,7 +140,8 @@ public final class Table {
                 .filter(table -> table.missing(layout, numbers).isEmpty());
     }
 
-    private static Map<Column, List<Integer>> positions(List<String> headings, Layout layout, Map<Column, String> chosen) {
+    private static Map<Column, List<Integer>> positions(
+            List<String> headings, Layout layout, Map<Column, String> chosen) {
         Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
         chosen.forEach((column, text) -> found.put(
                 column,
@@ -171,8 +173,9 @@ public final class Table {
     private long recognised(Layout layout, Map<Column, String> chosen) {
         return layout.all().stream()
                 .filter(this::has)
-                .filter(column -> !NUMBER.matcher(chosen.getOrDefault(column, "")).matches()
-                        || column.headings().contains(Column.key(heading(column))))
+                .filter(column ->
+                        !NUMBER.matcher(chosen.getOrDefault(column, "")).matches()
+                                || column.headings().contains(Column.key(heading(column))))
                 .count();
     }
 
@@ -206,8 +209,10 @@ public final class Table {
 
     /** What an amount is in, by its cell, the column of currencies or its heading; empty text if none tells. */
     public String currency(Row row, Column amount) {
-        return AmountColumn.currencyIn(row.cell(amount))
-                .or(() -> Optional.of(row.cell(Column.CURRENCY)).filter(cell -> !cell.isEmpty()))
+        String stated = Normalizer.normalize(row.cell(Column.CURRENCY), Normalizer.Form.NFKC)
+                .replaceFirst("(?i)^euros?$", "EUR");
+        return AmountColumn.currencyIn(row.cell(amount) + " " + stated)
+                .or(() -> Optional.of(stated).filter(cell -> !cell.isEmpty()))
                 .or(() -> AmountColumn.currencyIn(heading(amount)))
                 .orElse("");
     }
@@ -272,7 +277,9 @@ public final class Table {
         public void requireAligned() {
             List<String> cells = row.cells();
             if (hasHeadings() && cells.size() > headings.size()) {
-                int amount = positions.getOrDefault(Column.AMOUNT, List.of(cells.size())).get(0);
+                int amount = positions
+                        .getOrDefault(Column.AMOUNT, List.of(cells.size()))
+                        .get(0);
                 boolean isSplit = amount + 1 < cells.size()
                         && cells.get(amount).matches("-?\\d+")
                         && cells.get(amount + 1).matches("\\d{1,3}(\\.\\d+)?");

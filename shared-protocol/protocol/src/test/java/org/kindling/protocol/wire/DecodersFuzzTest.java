@@ -17,6 +17,7 @@ import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.PartlySigned;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleChangeCodec;
 import org.kindling.protocol.membership.KeysCodec;
 
@@ -32,6 +33,11 @@ class DecodersFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void transaction(byte[] bytes) {
         assertRefusedOrItself(given -> LedgerCodec.encode(LedgerReader.transaction(given)), bytes);
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void request(byte[] bytes) {
+        assertRefusedOrItself(given -> Request.decode(given).encoded(), bytes);
     }
 
     @FuzzTest(maxDuration = "60s")

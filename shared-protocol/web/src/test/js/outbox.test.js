@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {Outbox, addressOf, isOpen, signed, transactionOf} from 'kindling-client';
+import {Outbox, addressOf, isOpen, payloads, schedules, signed, transactionOf} from 'kindling-client';
 import {key, seeded, seeds} from '../support/ledger.js';
 import {Network} from '../support/network.js';
 
@@ -47,6 +47,25 @@ test('a synchronous store has a payment when add returns, and none once it is fi
   assert.deepEqual(phone.read().map(referenceOf), ['dues']);
   await settle(network, phone);
   assert.deepEqual([made(network), phone.read()], [['dues'], []]);
+});
+
+test('an answer to a request that is closed after its submission ends, and later payments are made', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  const terms = {payer: ANNA.publicKey, payee: SHOP, amount: 5, purpose: {}, schedule: schedules.once(), serial: 1};
+  phone.outbox.add(payloads.answer(terms, 'accept'));
+  phone.outbox.add(payment('later'));
+  await phone.outbox.flush();
+  assert.equal(phone.read()[0].state, 'pending');
+
+  network.faultOfBody = body => body.answer && 'request-closed';
+  await settle(network, phone);
+
+  assert.deepEqual(made(network), ['later']);
+  assert.deepEqual(
+    phone.read().map(({state, code, isVoid}) => [state, code, isVoid]),
+    [['refused', 'request-closed', true]]
+  );
 });
 
 test('a payment that lost its place is sent again, also if its rival is far back in the history', async context => {

@@ -28,13 +28,32 @@ test('every entry has the address of its kind, and is read there', () => {
     renamed: ['renamed', KEY],
     keyChanges: ['key-changes', addressOf(KEY)],
     recoveryMillis: ['recovery-delay', addressOf(KEY)],
-    recoveryDue: ['recovery-due', addressOf(KEY)]
+    recoveryDue: ['recovery-due', addressOf(KEY)],
+    signers: ['signers', addressOf(KEY), 0],
+    nextSigners: ['next-signers', addressOf(KEY), 0],
+    noticeDue: ['notice', KEY],
+    clock: ['clock'],
+    paused: ['paused'],
+    pausedBefore: ['paused-before', addressOf(KEY)],
+    supply: ['supply'],
+    treasury: ['treasury', 0],
+    debt: ['debt', addressOf(KEY)],
+    debts: ['debts'],
+    limit: ['limit', KEY],
+    defaultLimit: ['default-limit'],
+    privateDebts: ['private-debts'],
+    request: ['request', addressOf(KEY), new Uint8Array(32)],
+    booked: ['booked', addressOf(KEY), new Uint8Array(32)],
+    removals: ['removals', addressOf(KEY), 0],
+    cosigned: ['cosigned', addressOf(KEY), new Uint8Array(32)]
   };
+  const settings = ['limit', 'defaultLimit', 'privateDebts'];
   assert.deepEqual(Object.keys(entries), Object.keys(kinds));
-  for (const [name, [kind, subject]] of Object.entries(kinds)) {
-    const entry = entries[name](subject);
+  for (const [name, [kind, ...subject]] of Object.entries(kinds)) {
+    const entry = entries[name](...subject);
+    const read = stateWith(entry, 7)[name];
     assert.equal(hex(entry), table('entry')[kind], name);
-    if (!['role', 'renamed'].includes(name)) assert.equal(stateWith(entry, 7)[name](subject), 7, name);
+    if (read) assert.equal(read(...subject), settings.includes(name) ? 6 : 7, name);
   }
 });
 

@@ -21,6 +21,8 @@ export class Network {
   waiting = new Map();
   /** Decides about each request, and may hold it back. @type {(url: URL) => Fault | undefined | Promise<any>} */
   faultOf = () => undefined;
+  /** The reason for which a transaction has become invalid. @type {(body: Message) => string | undefined} */
+  faultOfBody = () => undefined;
   #nowMillis = Date.UTC(2027, 0, 1);
 
   /** @param {import('node:test').TestContext} context */
@@ -50,7 +52,7 @@ export class Network {
   /** Lets time pass and makes a block, with one of the transactions that it can have, if there is any. */
   produce({choose = () => 0, millis = SECOND_MILLIS} = {}) {
     this.#nowMillis += millis;
-    const admitted = [...this.waiting.values()].filter(body => this.ledger.admits(body));
+    const admitted = [...this.waiting.values()].filter(body => this.ledger.admits(body) && !this.faultOfBody(body));
     this.ledger.append(admitted[choose(admitted.length || 1)]);
   }
 
@@ -83,6 +85,10 @@ export class Network {
   #submit(request) {
     const {body} = decode('Transaction', fromBase64(JSON.parse(request).transaction));
     const id = hex(transactionId(body));
+    if (this.faultOfBody(body)) {
+      this.waiting.delete(id);
+      return refusal(this.faultOfBody(body));
+    }
     if (this.waiting.has(id)) return Response.json({});
     if (body.nonce < this.ledger.nonceOf(body.sender)) return refusal('nonce-used');
     const hasRival = [...this.waiting.values()].some(other => other.nonce === body.nonce);

@@ -38,21 +38,27 @@ public final class Networks {
      * @param host in the URLs for wallets; it must lead to 127.0.0.1
      */
     static TestNetwork forWallets(Path directory, String host) throws Exception {
-        return forWallets(directory, host, TestPeer::start);
+        return forWallets(directory, host, "", TestPeer::start);
+    }
+
+    /** The same with this version of the rules. */
+    static TestNetwork forWalletsUnderRules(int version, Path directory, String host) throws Exception {
+        return forWallets(directory, host, " --rules " + version, TestPeer::start);
     }
 
     /** The same with processes. */
     static TestNetwork forWalletsAsProcesses(Path directory, String host) throws Exception {
-        return forWallets(directory, host, TestPeer::spawn);
+        return forWallets(directory, host, "", TestPeer::spawn);
     }
 
     private interface PeerStart {
         void of(TestPeer peer, String options) throws Exception;
     }
 
-    private static TestNetwork forWallets(Path directory, String host, PeerStart start) throws Exception {
+    private static TestNetwork forWallets(Path directory, String host, String options, PeerStart start)
+            throws Exception {
         String rules = "--profile private --slot 500ms --idle 1h --reward 0 --vote-reward 0 --unit EUR --decimals 2";
-        return started(TestNetwork.found(directory, "chess-club", rules), club -> {
+        return started(TestNetwork.found(directory, "chess-club", rules + options), club -> {
             start.of(club.me().servingWalletsAt(host), club.asFounder());
             TestPeer second = club.peer("second").servingWalletsAt(host);
             start.of(second, "--join " + club.me().admin("invite create").text());

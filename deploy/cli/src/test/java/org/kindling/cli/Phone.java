@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,14 +80,65 @@ final class Phone {
     }
 
     void sees(String text) {
-        page.getByText(text).first().waitFor();
+        shows(page.getByText(text).first());
+    }
+
+    void shows(Locator wanted) {
+        try {
+            wanted.waitFor();
+        } catch (TimeoutError e) {
+            throw new AssertionError("no " + wanted + " on this screen:\n" + text(), e);
+        }
     }
 
     /** A line of the history may show the same amount before the balance is proven. */
     void hasBalance(String amount) {
-        page.locator(".card .amount")
-                .and(page.getByText(amount, new Page.GetByTextOptions().setExact(true)))
-                .waitFor();
+        shows(page.locator(".card .amount").and(page.getByText(amount, new Page.GetByTextOptions().setExact(true))));
+    }
+
+    /** What the club owes its members, as its treasurer sees it. */
+    void seesTotal(String amount) {
+        shows(page.locator(".total").and(page.getByText(amount, new Page.GetByTextOptions().setExact(true))));
+    }
+
+    void choose(String label, String option) {
+        field(label).selectOption(new SelectOption().setLabel(option));
+    }
+
+    void tick(String... names) {
+        for (String name : names) {
+            page.getByRole(
+                            AriaRole.CHECKBOX,
+                            new Page.GetByRoleOptions().setName(name).setExact(true))
+                    .check();
+        }
+    }
+
+    /** Opens the first line with this text, in any list. */
+    void open(String text) {
+        shows(line(text).getByRole(AriaRole.BUTTON).first());
+        line(text).getByRole(AriaRole.BUTTON).first().tap();
+    }
+
+    /** The line of a request under "Waits for you". */
+    Locator waiting(String text) {
+        return page.locator(".waits li").filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    void openWaiting(String text) {
+        shows(waiting(text));
+        waiting(text).getByRole(AriaRole.BUTTON).tap();
+    }
+
+    /** From the first screen of a signer of the treasury. */
+    void book(String kind, String member, String amount, String reference) {
+        tap("Treasury", kind);
+        choose("Member", member);
+        field("Amount").fill(amount);
+        field("Reference").fill(reference);
+        tap("Review");
+        sees("For the club’s treasury");
+        tap("Book it");
     }
 
     Locator line(String text) {
@@ -94,7 +146,7 @@ final class Phone {
     }
 
     void isFinal(String text) {
-        line(text).getByText("Final").first().waitFor();
+        shows(line(text).getByText("Final").first());
     }
 
     /** Up to the confirmation. */

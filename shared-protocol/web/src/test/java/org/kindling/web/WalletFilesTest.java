@@ -37,6 +37,7 @@ class WalletFilesTest {
     void everyFaultOfATransactionThatThePageCanMakeHasASentence() {
         Set<Fault> faults = EnumSet.range(Fault.TRANSACTION_OF_ANOTHER_NETWORK, Fault.TOO_MANY_UNSETTLED);
         faults.addAll(EnumSet.range(Fault.RULES_TOO_OLD, Fault.NOT_INHERITED));
+        faults.addAll(EnumSet.range(Fault.NO_TREASURY, Fault.SIGNER_REMOVED));
         faults.removeIf(fault -> fault.name().matches("STAK.*|VALIDATOR_.*"));
         String refusals = WalletFiles.all().stream()
                 .filter(file -> file.path().equals("wallet/refusals.js"))
@@ -57,6 +58,6 @@ class WalletFilesTest {
             }
         }
 
-        assertThat(sent.size()).isLessThan(150_000);
+        assertThat(sent.size()).isLessThan(200_000);
     }
 }

@@ -24,7 +24,35 @@ export const entries = {
   /** @param {Uint8Array} address */
   recoveryMillis: address => tagged('account-keys', [17], address, [0]).slice(0, SIZE),
   /** @param {Uint8Array} address */
-  recoveryDue: address => tagged('account-keys', [19], address, [0]).slice(0, SIZE)
+  recoveryDue: address => tagged('account-keys', [19], address, [0]).slice(0, SIZE),
+  /** @type {(address: Uint8Array, word: number) => Uint8Array} */
+  signers: (address, word) => tagged('account-keys', [18], address, [word]).slice(0, SIZE),
+  /** @type {(address: Uint8Array, word: number) => Uint8Array} */
+  nextSigners: (address, word) => tagged('account-keys', [20], address, [word]).slice(0, SIZE),
+  /** @param {Uint8Array} key */
+  noticeDue: key => tagged('membership', [24], key).slice(0, SIZE),
+  clock: () => tagged('rules', [22]).slice(0, SIZE),
+  paused: () => tagged('rules', [24]).slice(0, SIZE),
+  /** @param {Uint8Array} entry */
+  pausedBefore: entry => tagged('rules', [26], entry, [0]).slice(0, SIZE),
+  supply: () => tagged('rules', [28]).slice(0, SIZE),
+  /** @param {number} word */
+  treasury: word => tagged('books', [16, word]).slice(0, SIZE),
+  /** @param {Uint8Array} address */
+  debt: address => tagged('books', [17], address, [0]).slice(0, SIZE),
+  debts: () => tagged('books', [18]).slice(0, SIZE),
+  /** @param {Uint8Array} key */
+  limit: key => tagged('books', [19], key).slice(0, SIZE),
+  defaultLimit: () => tagged('books', [20]).slice(0, SIZE),
+  privateDebts: () => tagged('books', [22]).slice(0, SIZE),
+  /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */
+  request: (address, mark) => tagged('books', [23], address, mark).slice(0, SIZE),
+  /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */
+  booked: (address, mark) => tagged('books', [24], address, mark).slice(0, SIZE),
+  /** @type {(address: Uint8Array, word: number) => Uint8Array} */
+  removals: (address, word) => tagged('books', [25], address, [word]).slice(0, SIZE),
+  /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */
+  cosigned: (address, mark) => tagged('books', [27], address, mark).slice(0, SIZE)
 };
 
 /** @type {(prefix: string, words: number[]) => number} */

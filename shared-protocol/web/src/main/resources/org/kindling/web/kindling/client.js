@@ -43,7 +43,11 @@ export function compareCursors(a, b) {
  * The time lets a validator that was off make blocks again.
  * @param {Record<string, string>} query
  */
-const proofPath = query => `/v1/proof?${new URLSearchParams({...query, with: 'evidence', time: String(Date.now())})}`;
+export const proofPath = query =>
+  `/v1/proof?${new URLSearchParams({...query, with: 'evidence,books', time: String(Date.now())})}`;
+
+/** The payloads that need no fee, and that the key of their sender signs. */
+const FREE = /** @type {const} */ (['join', 'memberChange', 'rename', 'recoverKeys', 'collect', 'configure', 'cosign']);
 
 /** @param {Options} options */
 const timeoutOf = options => options.timeoutMillis ?? options.patienceMillis ?? TIMEOUT_MILLIS;
@@ -52,6 +56,7 @@ export class Client {
   #options;
   #trust;
   #comparedMillis = 0;
+  #version = 0;
 
   /**
    * Continues with what {@link Client#save} gave; needs no connection.
@@ -127,6 +132,11 @@ export class Client {
     return this.ask(peer => this.#proveAt(peer, addresses, ids));
   }
 
+  /** The version of the rules, as of the latest proof. */
+  async version() {
+    return this.#version || (await this.prove([])).header.version;
+  }
+
   /** Learns further peers, and asks two of them what is final, so that the first cannot serve an old state. */
   async #compare() {
     if (Date.now() < this.#comparedMillis + COMPARISON_MILLIS) return;
@@ -155,6 +165,7 @@ export class Client {
       'The proof lacks what was asked for.'
     );
     if (proven.trust.slot >= this.#trust.slot) this.#trust = proven.trust;
+    this.#version = Math.max(this.#version, proven.header.version);
     if (proven.isFinal && addresses.length) {
       const {slotMillis: slot, checkpointSlots} = present(charter.rules.voting);
       const ageMax = stateOf(proven).idleMillis() + LAG_CHECKPOINTS * checkpointSlots * slot + CLOCK_ERROR_MILLIS;
@@ -200,7 +211,7 @@ export class Client {
     const {network, rules} = this.charter;
     const {header} = await this.prove([]);
     const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
-    const isFree = payload.join || payload.memberChange || payload.rename || payload.recoverKeys;
+    const isFree = FREE.some(kind => payload[kind]);
     const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
     const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
     const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
@@ -232,13 +243,14 @@ export class Client {
 
   /**
    * Signs once and submits; await each call before the next. An `Outbox` also survives restarts and lost answers.
-   * @param {Partial<Fields<'Body'>>} payload
+   * @param {Partial<Fields<'Body'>>} payload a vote is sent by the key itself, all else by its account
    * @returns {Promise<string>} the id
    */
   async send(payload) {
     const {key, account} = this.#options;
     check(key, 'no-key', 'Connect with a key in order to send.');
-    const transaction = await signedAsync({body: await this.draft(payload, account ?? key.publicKey)}, key);
+    const sender = payload.cosign || payload.configure ? key.publicKey : (account ?? key.publicKey);
+    const transaction = await signedAsync({body: await this.draft(payload, sender)}, key);
     check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
     return this.submit(transaction);
   }
@@ -260,7 +272,8 @@ export class Client {
    * invent or repeat one.
    * @param {object} [filter]
    * @param {string[]} [filter.addresses]
-   * @param {string[]} [filter.kinds] `payment`, `notarisation`, `inscription`, `stake`, `keys`, `administration`
+   * @param {string[]} [filter.kinds] `payment`, `notarisation`, `inscription`, `stake`, `keys`, `administration`,
+   *     `request`
    * @param {string} [filter.after] the cursor of the last handled transaction, or a height; by default from now on
    * @param {AbortSignal} [filter.signal] ends the iteration
    * @returns {AsyncGenerator<ProvenTransaction>}
@@ -278,6 +291,7 @@ export class Client {
       const peer = this.peers.all[0];
       const query = new URLSearchParams({
         after: cursor,
+        with: 'books',
         ...(addresses.length && {address: addresses.join()}),
         ...(kinds.length && {kind: kinds.join()})
       });

@@ -1,5 +1,6 @@
 // Kindling for browsers and Node; docs/javascript.md describes it.
 export {addressOf, addressText, entries, parseAddress} from './addresses.js';
+export {fundsOf, keysOf, movements, readBooks, standingOf} from './books.js';
 export {base64, fromBase64, fromHex, hashFile, hex} from './bytes.js';
 export {ACCOUNTS_MAX, Client, compareCursors} from './client.js';
 export {decode, encode} from './codec.js';
@@ -34,7 +35,10 @@ export {
   withApprovalAsync
 } from './messages.js';
 export {Outbox, isOpen, transactionOf} from './outbox.js';
+export * as payloads from './payloads.js';
 export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
+export {isUnanswered, listRequests, requestId, termsOf} from './requests.js';
+export * as schedules from './schedules.js';
 export {accountIn} from './state.js';
 export {
   amountNumber,
@@ -49,6 +53,9 @@ export {
 } from './text.js';
 export {keyOfWords, newWords, parseWords} from './words.js';
 
+/** @typedef {import('./books.js').Books} Books */
+/** @typedef {import('./books.js').Movement} Movement */
+/** @typedef {import('./books.js').Standing} Standing */
 /** @typedef {import('./client.js').Options} Options */
 /** @typedef {import('./client.js').Saved} Saved */
 /** @typedef {import('./codec.js').Message} Message */
@@ -58,4 +65,5 @@ export {keyOfWords, newWords, parseWords} from './words.js';
 /** @typedef {import('./outbox.js').Store} Store */
 /** @typedef {import('./proofs.js').Proven} Proven */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
+/** @typedef {import('./requests.js').ProvenRequest} ProvenRequest */
 /** @typedef {import('./text.js').Unit} Unit */

@@ -1,5 +1,6 @@
 // The members of a network with verified names, roles and balances, and the decisions of administrators.
 import {addressOf, entries} from './addresses.js';
+import {treasuryOf} from './books.js';
 import {equal, fromHex, hex, random} from './bytes.js';
 import {ACCOUNTS_MAX} from './client.js';
 import {present} from './codec.js';
@@ -18,13 +19,16 @@ import {isSameName, shownName, storedName} from './text.js';
  * @property {string} name empty if it has none, or none that is proven
  * @property {string} [namedIn] the transaction that proves the name
  * @property {number} role one of {@link ROLES}; an administrator may also be a validator
- * @property {number} balance
+ * @property {number} balance 0 while it owes something, and if it is private
+ * @property {number} [debt] what it owes
+ * @property {number} [limit] what it may owe, if that is not the default
+ * @property {boolean} [isPrivate] whether the club keeps its balance from this client
+ * @property {boolean} [isTreasury]
  * @property {boolean} [isMachine] whether it is the key of a computer or a spare key, and so no payee
  */
 
 export const ROLES = {none: 0, member: 1, validator: 2, admin: 3};
 
-const ENTRIES_PER_MEMBER = 3;
 /** The names that the commands give to peers. */
 const MACHINE_NAME = /^(founder|server)(-[0-9a-f]{4})?$/i;
 /** Letters that Unicode does not take apart, as they are typed without them. @type {Record<string, string>} */
@@ -44,7 +48,7 @@ const plain = name =>
     .trim();
 
 /** @param {Member} member */
-const isPresent = member => member.role !== ROLES.none;
+const isPresent = member => member.role !== ROLES.none || Boolean(member.isTreasury);
 
 /** @type {(rules: Fields<'Spec'>, member: Member) => boolean} */
 const isFoundingAdmin = (rules, {key}) => (rules.membership?.admins ?? []).map(hex).includes(key);
@@ -59,9 +63,11 @@ export function markMachines(rules, members) {
   const founders = members.filter(member => isPresent(member) && isFoundingAdmin(rules, member));
   return members.map(member => ({
     ...member,
-    isMachine: founders.includes(member)
-      ? !member.name && (!member.balance || founders.some(other => other.balance > member.balance))
-      : member.role === ROLES.validator || MACHINE_NAME.test(member.name)
+    isMachine:
+      !member.isTreasury &&
+      (founders.includes(member)
+        ? !member.name && (!member.balance || founders.some(other => other.balance > member.balance))
+        : member.role === ROLES.validator || MACHINE_NAME.test(member.name))
   }));
 }
 
@@ -99,7 +105,8 @@ export const namesake = (members, name, key) =>
  */
 export function nameIn(body, key) {
   const joined = body.join && {key: body.sender, name: body.join.grant.content.name};
-  const named = [joined, body.rename, ...(body.inherit?.part.members ?? [])].find(each => each && equal(each.key, key));
+  const inherited = body.inherit ? [...body.inherit.part.members, ...body.inherit.part.removed] : [];
+  const named = [joined, body.rename, ...inherited].find(each => each && equal(each.key, key));
   return named && shownName(named.name);
 }
 
@@ -107,29 +114,37 @@ export function nameIn(body, key) {
  * The final members, by name. A peer can leave one out, but cannot give one a false or a former name.
  * @param {Client} client
  * @param {Member[]} [known] an earlier result, whose names need no second proof
- * @param {{former?: boolean}} [options] `former` adds the removed members that had a name, with the role `none`
+ * @param {{former?: boolean}} [options] `former` adds the removed members with a name or money, with the role `none`
  * @returns {Promise<Member[]>}
  */
 export async function listMembers(client, known = [], {former = false} = {}) {
   if (!client.charter.rules.membership) return [];
-  /** @type {{key: string, role: string, name?: string, namedIn?: string}[]} */
-  const answer = (await client.ask(peer => peer.json('/v1/members'))).members;
-  const wanted = answer.filter(each => each.role !== 'none' || (former && each.name));
+  const hasBooks = hasFeature(await client.version(), 'books');
+  /** @type {{key: string, role: string, name?: string, namedIn?: string, balance?: number, machine?: true}[]} */
+  const answer = (await client.ask(peer => peer.json(`/v1/members${hasBooks ? '?with=books' : ''}`))).members;
+  const treasury = hex((await treasuryOf(client)) ?? []);
+  /** @param {{name?: string, balance?: number, debt?: number}} each */
+  const isRemembered = each => former && (each.name || (hasBooks && (each.balance || each.debt)));
+  const wanted = answer.filter(each => each.role !== 'none' || each.key === treasury || isRemembered(each));
+  /** @param {Uint8Array} key */
+  const money = key => [addressOf(key), ...(hasBooks ? [entries.debt(addressOf(key)), entries.limit(key)] : [])];
+  const entriesPerMember = hasBooks ? 5 : 3;
   const listed = [...new Map(wanted.map(each => [each.key, each])).values()];
   /** @type {Member[]} */
   const members = [];
   while (listed.length) {
-    const part = listed.splice(0, ACCOUNTS_MAX / ENTRIES_PER_MEMBER).map(each => ({
+    const part = listed.splice(0, Math.floor(ACCOUNTS_MAX / entriesPerMember)).map(each => ({
       key: fromHex(each.key),
+      isPrivate: hasBooks && each.balance === undefined,
       namedIn: each.name ? each.namedIn : undefined,
       before: known.find(member => member.key === each.key && member.namedIn && member.namedIn === each.namedIn)
     }));
     const proven = await client.prove(
-      part.flatMap(({key}) => [addressOf(key), entries.role(key), entries.renamed(key)]),
+      part.flatMap(({key, isPrivate}) => [...(isPrivate ? [] : money(key)), entries.role(key), entries.renamed(key)]),
       part.flatMap(({namedIn, before}) => (namedIn && !before ? [namedIn] : []))
     );
     const state = stateOf(proven);
-    for (const {key, namedIn, before} of part) {
+    for (const {key, namedIn, before, isPrivate} of part) {
       const naming = proven.transactions.find(each => each.id === namedIn);
       const isLatest = state.isLatestName(key, namedIn);
       const name = (isLatest && (before?.name ?? (naming && nameIn(naming.body, key)))) || '';
@@ -139,12 +154,18 @@ export async function listMembers(client, known = [], {former = false} = {}) {
         name,
         namedIn: name ? namedIn : undefined,
         role: state.member(key).role,
-        balance: accountIn(proven, addressOf(key)).balance
+        balance: isPrivate ? 0 : accountIn(proven, addressOf(key)).balance,
+        ...(isPrivate ? {isPrivate} : hasBooks && {debt: state.debt(addressOf(key)), limit: state.limit(key)}),
+        ...(hex(key) === treasury && {isTreasury: true})
       });
     }
   }
+  /** The rule needs balances. @param {Member} member */
+  const orByPeer = member =>
+    member.isPrivate ? {...member, isMachine: answer.some(each => each.key === member.key && each.machine)} : member;
   return markMachines(client.charter.rules, members)
-    .filter(member => isPresent(member) || (former && member.name))
+    .map(orByPeer)
+    .filter(member => isPresent(member) || isRemembered(member))
     .sort((a, b) => Number(!a.name) - Number(!b.name) || a.name.localeCompare(b.name));
 }
 

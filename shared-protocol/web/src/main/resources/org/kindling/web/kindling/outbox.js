@@ -48,6 +48,8 @@ const WAITED_MILLIS = 5_000;
 const HISTORY_PAGES_MAX = 32;
 /** Refusals that say nothing against the payload. */
 const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
+/** Refusals that last, because the ledger has what the payload was meant to do, or the opposite. */
+const SETTLED = ['already-booked', 'request-closed'];
 const REASONS = {
   'several-signers': 'several keys must sign for this account',
   'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
@@ -65,6 +67,12 @@ const hasFailedForGood = entry => entry.state === 'expired' || Boolean(entry.isV
 
 /** @type {(entry: Entry) => number} */
 const nonceOf = entry => transactionOf(entry).body.nonce;
+
+/** Whether a transaction of another account or device can make it invalid for good. @param {Entry} entry */
+function canBeOvertaken(entry) {
+  const {answer, cosign, booking, configure} = transactionOf(entry).body;
+  return Boolean(answer ?? cosign?.answer ?? booking?.once ?? configure);
+}
 
 /** The payload of a body, as {@link Entry} has it before it is signed. @param {Partial<Fields<'Body'>>} body */
 function unsigned(body) {
@@ -280,12 +288,12 @@ export class Outbox {
     // Another outbox may remove these as final after the proof.
     const before = signedOnes(this.#store.read());
     // If one of them is refused after all, a later nonce would wait behind a gap.
-    if (before.some(other => other.isSignedHere && other.state === 'waiting')) return;
+    if (before.some(other => other.isSignedHere && (other.state === 'waiting' || canBeOvertaken(other)))) return;
     const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
     const payload = transactionOf(entry).body;
     // The clock may have been set back since.
     const hasWaited = Math.abs(Date.now() - entry.timeMillis) > WAITED_MILLIS;
-    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && payload.transfer;
+    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && (payload.transfer ?? payload.booking);
     if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));
     if (entry.sharedExpiry && expiryOf(body.expiry).kind === 'time') body.expiry = entry.sharedExpiry;
@@ -325,7 +333,9 @@ export class Outbox {
     }
     await this.#replace(entry, now => {
       if (!isOpen(now)) return now;
-      const isAccepted = !refusal || now.sentMillis;
+      const isOvertaken =
+        refusal && (canBeOvertaken(now) ? !NOT_YET.includes(refusal.code) : SETTLED.includes(refusal.code));
+      const isAccepted = !refusal || (now.sentMillis && !isOvertaken);
       return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', ...refusal};
     });
   }

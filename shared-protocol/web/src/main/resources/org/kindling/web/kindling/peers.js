@@ -67,9 +67,9 @@ export class Peer {
     return within(ANSWER_MILLIS, async signal => jsonOf(await this.#request(path, body, signal)));
   }
 
-  /** @param {string} path */
-  bytes(path) {
-    return within(ANSWER_MILLIS, async signal => {
+  /** @param {string} path @param {number} [millis] how long the transfer may take */
+  bytes(path, millis = ANSWER_MILLIS) {
+    return within(millis, async signal => {
       const response = await this.#request(path, undefined, signal);
       return new Uint8Array(await transferred(response.arrayBuffer()));
     });

@@ -1,18 +1,19 @@
 // What the numbers of a proven state mean. The tests compare all this with the vectors of the protocol.
 import {entries} from './addresses.js';
-import {hex} from './bytes.js';
+import {bigEndian, concat, hex} from './bytes.js';
 import {check} from './errors.js';
 
 /** @typedef {import('./proofs.js').Proven} Proven */
 
 /** The features of the rules that clients ask for, each with the first version that has it. */
-export const FIRST_VERSIONS = {'expiry-by-time': 2, references: 2, 'key-changes': 2, renaming: 2};
+export const FIRST_VERSIONS = {'expiry-by-time': 2, references: 2, 'key-changes': 2, renaming: 2, books: 3, pauses: 3};
 
 /** @typedef {keyof typeof FIRST_VERSIONS} Feature */
 
 const ROLE_CODES = 4;
 const MARK_DIGITS = 12;
 const TIME_MIN = 1e12;
+const WORD_BYTES = 6;
 
 /** @type {(version: number, feature: Feature) => boolean} */
 export const hasFeature = (version, feature) => version >= FIRST_VERSIONS[feature];
@@ -37,12 +38,20 @@ export function accountIn(proven, address) {
 }
 
 /**
+ * The entries of a value with so many bytes: its length, and then its words.
+ * @type {(at: (word: number) => Uint8Array, size: number) => Uint8Array[]}
+ */
+export const wordsOf = (at, size) => Array.from({length: 1 + Math.ceil(size / WORD_BYTES)}, (_, word) => at(word));
+
+/**
  * Reads entries by their meaning. The proof must have been asked for their addresses, see `entries`.
  * @param {Proven} proven
  */
 export function stateOf(proven) {
   /** @param {Uint8Array} entry */
   const number = entry => accountIn(proven, entry).nonce;
+  /** Undefined for the default. @param {Uint8Array} entry */
+  const setting = entry => (number(entry) ? number(entry) - 1 : undefined);
   return {
     idleMillis: () => number(entries.idleMillis()),
     /** A key that is validator and administrator counts as an administrator. @param {Uint8Array} key */
@@ -59,6 +68,23 @@ export function stateOf(proven) {
     /** @param {Uint8Array} address */
     recoveryMillis: address => number(entries.recoveryMillis(address)),
     /** @param {Uint8Array} address */
-    recoveryDue: address => number(entries.recoveryDue(address))
+    recoveryDue: address => number(entries.recoveryDue(address)),
+    clock: () => number(entries.clock()),
+    /** The time in an entry plus the pauses since it was set; 0 if it has none. @param {Uint8Array} entry */
+    prolonged: entry => number(entry) && number(entry) + number(entries.paused()) - number(entries.pausedBefore(entry)),
+    supply: () => number(entries.supply()),
+    /** @param {Uint8Array} address */
+    debt: address => number(entries.debt(address)),
+    debts: () => number(entries.debts()),
+    /** @param {Uint8Array} key */
+    limit: key => setting(entries.limit(key)),
+    defaultLimit: () => setting(entries.defaultLimit()),
+    privateDebts: () => setting(entries.privateDebts()),
+    /** @param {(word: number) => Uint8Array} at */
+    bytes(at) {
+      const size = number(at(0));
+      const words = wordsOf(at, size).slice(1);
+      return concat(words.map((entry, i) => bigEndian(number(entry), Math.min(WORD_BYTES, size - i * WORD_BYTES))));
+    }
   };
 }

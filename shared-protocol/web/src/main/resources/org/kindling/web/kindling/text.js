@@ -7,6 +7,7 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
 const FIRST_STAND_IN = 0xe01ef;
 /** Joiners and tags, which a stored name has as variation selectors. */
 const REPLACED = [0x200c, 0x200d, 0x180e, ...Array.from({length: 80}, (_, i) => 0xe0030 + i)];
+const FORMULA = /^(?!-\d+(\.\d+)?$)\s*[=+\-@]/;
 const PLAIN = /^(?<whole>\d{0,16})(?:(?<point>[.,])(?<fraction>\d{0,16}))?$/;
 /** Groups of three digits, whose separator is not that of the decimals. */
 const GROUPED = /^(?<whole>[1-9]\d{0,2}([., ])\d{3}(?:\2\d{3}){0,4})(?:(?!\2)[.,](?<fraction>\d{0,16}))?$/;
@@ -26,7 +27,8 @@ const SIGNS = {
 };
 
 /** @type {(unit: Unit, units: number) => string} */
-export function amountNumber({decimals}, units) {
+export function amountNumber({symbol, decimals}, units) {
+  if (units < 0) return `-${amountNumber({symbol, decimals}, -units)}`;
   const digits = String(units).padStart(decimals + 1, '0');
   return decimals ? `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}` : digits;
 }
@@ -124,13 +126,12 @@ export function checkedReference(text) {
 }
 
 /**
- * A cell that a spreadsheet would run as a formula gets an apostrophe.
+ * A cell that a spreadsheet would run as a formula gets an apostrophe; a negative amount is none.
  * @param {string[][]} rows
  */
 export const csv = rows =>
   rows
     .map(
-      row =>
-        row.map(cell => `"${(/^\s*[=+\-@]/.test(cell) ? `'${cell}` : cell).replaceAll('"', '""')}"`).join(',') + '\r\n'
+      row => row.map(cell => `"${(FORMULA.test(cell) ? `'${cell}` : cell).replaceAll('"', '""')}"`).join(',') + '\r\n'
     )
     .join('');

@@ -1,26 +1,39 @@
 // Decisions of administrators about a member: the peer predicts the effect, and refuses as it does for the commands.
 import {present} from '../kindling/codec.js';
-import {ROLES, addressOf, changeDigest, decisionText, fromHex, hex, withApprovalAsync} from '../kindling/index.js';
+import {
+  ROLES,
+  addressOf,
+  changeDigest,
+  decisionText,
+  fromHex,
+  hex,
+  listRequests,
+  payloads,
+  standingOf,
+  withApprovalAsync
+} from '../kindling/index.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
+import {checkbox} from './fields.js';
 import {t} from './language.js';
 import {goHome} from './navigation.js';
+import {sendOrPassOn} from './pay.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {{member: Uint8Array, role: number} & Partial<Fields<'MemberChangeContent'>>} Wanted */
 
 const ROLE_NAMES = ['none', 'member', 'validator', 'admin', 'validator-admin'];
 
 /**
- * Fails with the objection, if there is one.
- * @param {import('./wallet.js').Wallet} wallet
- * @param {{member: Uint8Array, role: number} & Partial<Fields<'MemberChangeContent'>>} wanted
- *     with `sequence` if others have signed
+ * Approves a decision without sending it. Fails with the objection, if there is one.
+ * @param {Wallet} wallet
+ * @param {Wanted} wanted with `sequence` if others have signed
  * @param {Fields<'Approval'>[]} [earlier] approvals
- * @returns {Promise<import('./dom.js').Screen>}
  */
-export async function decisionScreen(wallet, wanted, earlier = []) {
+export async function decision(wallet, wanted, earlier = []) {
   const {member, role} = wanted;
   const {
     network,
@@ -39,24 +52,52 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const approvals = await withApprovalAsync(earlier, wallet.key, changeDigest(content));
   const isCritical = role > ROLES.member || ROLE_NAMES.indexOf(forecast.before) > ROLES.member;
   const missing = (isCritical ? present(membership).needed : 1) - approvals.length;
+  return {change: {content, approvals}, missing, forecast};
+}
+
+/**
+ * What a member and the club owe each other at a removal.
+ * @type {(wallet: Wallet, member: Uint8Array) => Promise<{units: number, arrears: number}>}
+ */
+async function owed({client}, member) {
+  const {units} = await standingOf(client, member);
+  /** @param {Fields<'Request'>} terms */
+  const only = terms => hex(terms.payer) === hex(member);
+  const requests = await listRequests(client, client.addressText(addressOf(member)), {alive: true, only});
+  return {units, arrears: requests.reduce((sum, request) => sum + request.arrears, 0)};
+}
+
+/** @type {(wallet: Wallet, wanted: Wanted, earlier?: Fields<'Approval'>[]) => Promise<import('./dom.js').Screen>} */
+export async function decisionScreen(wallet, wanted, earlier = []) {
+  const {member, role} = wanted;
+  const {change, missing, forecast} = await decision(wallet, wanted, earlier);
+  const isInvitation = forecast.before === 'none' && role === ROLES.none;
+  const isRemoval = !role && !isInvitation;
+  const hasBooks = isRemoval && wallet.has('books') && !wallet.isTreasury(member);
+  const {units, arrears} = hasBooks ? await owed(wallet, member) : {units: 0, arrears: 0};
+  const amount = {amount: wallet.amount(Math.abs(units))};
+  const writeOff = units < 0 && missing <= 0 && wallet.signsForTreasury && checkbox(t('writeOffToo', amount), false);
   const sign = async () => {
     if (missing > 0) {
       open({
         title: t('approvalsNeeded'),
         content: [
           p(t('passOnDecision', {count: missing})),
-          shared(decisionText({content, approvals}), t('decision')),
+          shared(decisionText(change), t('decision')),
           button(t('done'), goHome)
         ]
       });
     } else {
-      await wallet.send({memberChange: {content, approvals}}, wallet.key.publicKey);
+      await wallet.send({memberChange: change}, wallet.key.publicKey);
+      if (writeOff && writeOff.box.checked) {
+        const payments = [{to: addressOf(member), amount: -units}];
+        await sendOrPassOn(wallet, payloads.booking(payments, payloads.purpose({kind: 'write-off'})), wallet.treasury);
+      }
       goHome();
     }
   };
   /** @param {Uint8Array} key */
   const who = key => wallet.label(addressOf(key));
-  const isInvitation = forecast.before === 'none' && role === ROLES.none;
   return {
     title: t('confirm'),
     content: [
@@ -73,8 +114,13 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
           forecast.changesValidators &&
             forecast.absent.map((/** @type {{key: string}} */ each) => who(fromHex(each.key))).join(', ')
         ],
-        [t('theirBalance'), !role && !isInvitation && t('balanceStays')]
+        [t('clubOwesThem'), units > 0 && amount.amount],
+        [t('theyOweClub'), units < 0 && amount.amount],
+        [t('unpaidRequests'), arrears > 0 && wallet.amount(arrears)],
+        [t('theirBalance'), isRemoval && units >= 0 && t('balanceStays')]
       ]),
+      units < 0 && p(t('debtStays'), 'quiet'),
+      writeOff && writeOff.element,
       confirmation(isInvitation ? t('withdraw') : role ? t('approve') : t('remove'), sign)
     ]
   };

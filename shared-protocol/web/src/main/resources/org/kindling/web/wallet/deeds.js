@@ -1,11 +1,71 @@
 // What a transaction does, in the words of a member.
-import {addressOf, hex, shownName} from '../kindling/index.js';
-import {t} from './language.js';
+import {addressOf, hex, movements, payloads, schedules, shownName} from '../kindling/index.js';
+import {day, t} from './language.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {[string, string | false | undefined]} Row */
 
 export const ROLE_WORDS = [t('roleNone'), t('roleMember'), t('roleValidator'), t('roleAdmin'), t('roleBoth')];
+export const KIND_WORDS = [
+  t('kindPayment'),
+  t('kindDeposit'),
+  t('kindWithdrawal'),
+  t('kindDues'),
+  t('kindExpense'),
+  t('kindCorrection'),
+  t('kindWriteOff')
+];
+const ANSWER_TEXTS = /** @type {const} */ (['otherEntry', 'agreedTo', 'declinedBy', 'withdrawnBy', 'stoppedOrder']);
+
+/** @param {Fields<'Purpose'>} purpose */
+export const purposeText = ({kind, category, reference}) =>
+  [kind > 0 && KIND_WORDS[kind], category, reference].filter(Boolean).join(' · ');
+
+/** @type {(purpose: Fields<'Purpose'>) => Row[]} */
+export const purposeRows = ({kind, category, reference}) => [
+  [t('kind'), kind > 0 && KIND_WORDS[kind]],
+  [t('category'), category],
+  [t('reference'), reference]
+];
+
+/** @param {Fields<'Schedule'>} schedule */
+export function scheduleText(schedule) {
+  const {firstDay, months, periods} = schedule;
+  const [first, last] = [0, periods - 1].map(period => day(schedules.dateOf(schedule, period)));
+  if (!months) return firstDay ? first : '';
+  return t('periods', {often: t(months === 1 ? 'monthly' : months === 3 ? 'quarterly' : 'yearly'), first, last});
+}
+
+/** @type {(wallet: Wallet, setting: string, value: number | undefined, member?: Uint8Array) => string} */
+export function settingText(wallet, setting, value, member) {
+  const name = member ? wallet.label(addressOf(member)) : t('all');
+  if (setting === 'treasury') return `${t('treasury')}: ${name}`;
+  if (setting === 'private-debts') return `${t('privateDebts')}: ${t(value ? 'on' : 'off')}`;
+  if (setting !== 'credit-limit') return t('settings');
+  return `${t('creditLimit')} (${name}): ${member && value === undefined ? t('asAll') : wallet.amount(value ?? 0)}`;
+}
+
+/**
+ * A request or an answer that moves nothing.
+ * @type {(wallet: Wallet, account: Uint8Array, act: Partial<Fields<'Cosign'>>) => {title: string, note: string}}
+ */
+function requestDeed(wallet, account, {ask, answer}) {
+  const name = wallet.label(addressOf(account));
+  if (ask) {
+    const own = ask.shares.find(share => wallet.isOwn(share.payer));
+    const {payer, amount} = own ?? ask.shares[0];
+    const title =
+      own || ask.shares.length === 1
+        ? t('asksOne', {name, payer: wallet.label(addressOf(payer)), amount: wallet.amount(amount)})
+        : t('asksMany', {name, count: ask.shares.length});
+    return {title, note: purposeText(ask.purpose)};
+  }
+  const {request, action} = /** @type {Fields<'Answer'>} */ (answer);
+  const parties = t('fromTo', {from: wallet.label(addressOf(request.payer)), to: wallet.label(request.payee)});
+  const note = [`${parties}: ${wallet.amount(request.amount)}`, purposeText(request.purpose)];
+  return {title: t(ANSWER_TEXTS[action], {name}), note: note.filter(Boolean).join(' · ')};
+}
 
 /**
  * One line of a history.
@@ -14,26 +74,42 @@ export const ROLE_WORDS = [t('roleNone'), t('roleMember'), t('roleValidator'), t
 export function deed(wallet, body) {
   /** @param {Uint8Array} key */
   const who = key => wallet.label(addressOf(key));
-  const payments = body.transfer?.payments ?? body.inherit?.part.balances ?? [];
-  const received = payments.filter(each => wallet.client.addressText(each.to) === wallet.address);
-  const others = payments.filter(each => !received.includes(each));
-  /** @param {Fields<'Payment'>[]} some */
+  /** @param {Uint8Array} address */
+  const isOwn = address => wallet.client.addressText(address) === wallet.address;
+  const moved = movements(body);
+  const received = moved.filter(each => isOwn(each.to));
+  const sent = moved.filter(each => isOwn(each.from));
+  /** @param {typeof moved} some */
   const sum = some => some.reduce((total, each) => total + each.amount, 0);
-  const note = body.transfer?.reference;
-  if (body.transfer && wallet.isOwn(body.sender)) {
-    const name = others.map(each => wallet.label(each.to)).join(', ');
-    return {title: name ? t('toName', {name}) : t('toYourself'), units: -sum(others), note};
+  /** @param {typeof moved} some */
+  const recipients = some => some.map(each => wallet.label(each.to)).join(', ');
+  const units = sum(received) - sum(sent);
+  const note = moved.length ? purposeText(moved[0].purpose) : undefined;
+  if (body.inherit) return {title: t(units ? 'carriedOver' : 'otherEntry'), units: units || undefined};
+  if (sent.length) {
+    const name = recipients(sent.filter(each => !isOwn(each.to)));
+    return {title: name ? t('toName', {name}) : t('toYourself'), units, note};
   }
-  if (received.length)
-    return {
-      title: body.inherit ? t('carriedOver') : t('fromName', {name: who(body.sender)}),
-      units: sum(received),
-      note
-    };
+  if (received.length) return {title: t('fromName', {name: wallet.label(received[0].from)}), units, note};
+  if (moved.length && (body.booking ?? body.collect ?? body.answer)) {
+    const parties = t('fromTo', {from: wallet.label(moved[0].from), to: recipients(moved)});
+    return {title: `${parties}: ${wallet.amount(sum(moved))}`, note};
+  }
+  if (body.ask ?? body.answer) return requestDeed(wallet, body.sender, body);
+  if (body.cosign) {
+    const isVote = payloads.ACTIONS[body.cosign.answer?.action ?? 0] === 'accept';
+    const line = requestDeed(wallet, body.cosign.account, body.cosign);
+    return isVote ? {...line, title: t('signedByName', {name: who(body.sender)})} : line;
+  }
+  if (body.configure) {
+    const {setting, value, member} = body.configure;
+    const text = settingText(wallet, payloads.SETTINGS[setting], value ? value - 1 : undefined, member);
+    return {title: t('voteOf', {name: who(body.sender)}), note: text};
+  }
   if (body.notarisation) return {title: t('notarised'), note: `SHA-256 ${hex(body.notarisation).slice(0, 16)}…`};
   if (body.join) return {title: t('joined')};
   if (body.rename) return {title: t('named', {name: shownName(body.rename.name)})};
-  if (body.setKeys) return {title: t('keysSet')};
+  if (body.setKeys) return {title: t('keysSet'), note: wallet.isOwn(body.sender) ? '' : who(body.sender)};
   if (body.recoverKeys) return {title: t('recoveryOf', {name: who(body.recoverKeys.content.account)})};
   if (body.memberChange) {
     const {member, role} = body.memberChange.content;
@@ -47,25 +123,32 @@ export function deed(wallet, body) {
 /**
  * Everything that a signer agrees to, or that a proof shows; `isKnown` is false for a kind that it cannot describe.
  * @param {Fields<'Body'>} body
- * @param {{address: (address: Uint8Array) => string, amount: (units: number) => string}} words
- * @returns {{rows: [string, string | false | undefined][], isKnown: boolean}}
+ * @param {object} words
+ * @param {(address: Uint8Array) => string} words.address
+ * @param {(units: number) => string} words.amount
+ * @param {(key: Uint8Array) => string} [words.key]
+ * @returns {{rows: Row[], isKnown: boolean}}
  */
-export function details(body, {address, amount}) {
+export function details(body, {address, amount, key = hex}) {
   const keys = body.setKeys;
   const days = keys && keys.recoveryMillis / 86_400_000;
-  const isKnown = Boolean(body.transfer ?? body.notarisation ?? keys);
-  /** @type {(each: Fields<'Payment'>) => [string, string]} */
+  const moved = body.inherit ? [] : movements(body);
+  const waived = payloads.ACTIONS[body.answer?.action ?? 0] === 'withdraw' ? body.answer?.request : undefined;
+  const purpose = moved[0]?.purpose ?? waived?.purpose;
+  const isKnown = Boolean(purpose ?? body.notarisation ?? keys);
+  /** @type {(each: Fields<'Payment'>) => Row} */
   const payment = each => [t('paysTo', {amount: amount(each.amount)}), address(each.to)];
   return {
     isKnown,
     rows: [
-      [t('account'), address(addressOf(body.sender))],
-      ...(body.transfer?.payments ?? []).map(payment),
-      [t('reference'), body.transfer?.reference],
+      [t('account'), address(moved[0]?.from ?? addressOf(body.sender))],
+      ...moved.map(payment),
+      [t('withdrawRequest'), waived && `${address(addressOf(waived.payer))}: ${amount(waived.amount)}`],
+      ...(purpose ? purposeRows(purpose) : []),
       [t('notarisesHash'), body.notarisation && hex(body.notarisation)],
       [
         t('givesControl'),
-        keys && t('someOf', {count: keys.signers.needed, keys: keys.signers.keys.map(hex).join(', ')})
+        keys && t('someOf', {count: keys.signers.needed, keys: keys.signers.keys.map(key).join(', ')})
       ],
       [t('recoveryBy'), keys && (days ? t('afterDays', {days}) : t('never'))],
       [t('does'), !isKnown && t('unknownEffect')],
@@ -81,6 +164,11 @@ export const wordsOf = wallet => ({
     const text = wallet.client.addressText(address);
     if (wallet.isKnownByName(text)) return wallet.label(address);
     return wallet.nameOf(text) ? `${wallet.nameOf(text)} (${text})` : text;
+  },
+  /** @param {Uint8Array} key */
+  key(key) {
+    const address = addressOf(key);
+    return wallet.isKnownByName(wallet.client.addressText(address)) ? wallet.label(address) : hex(key);
   },
   /** @param {number} units */
   amount: units => wallet.amount(units)

@@ -1,9 +1,10 @@
 // Notarising files, and saving and checking proofs.
+import {proofPath} from '../kindling/client.js';
 import {TRUSTING_PERIOD_MILLIS, addressText, hashFile, hex, nameIn, verifyProof} from '../kindling/index.js';
 import {details, wordsOf} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, folded, form, h, open, p} from './dom.js';
 import {shownAmount, t, when} from './language.js';
-import {sendOrPassOn} from './pay.js';
+import {payBackButton, sendOrPassOn} from './pay.js';
 import {demand} from './refusals.js';
 import {download} from './sharing.js';
 
@@ -24,8 +25,7 @@ export function receiptScreen(wallet, {id, body, timeMillis}, name = id.slice(0,
     download(
       `${name}.proof`,
       await wallet.client.ask(async peer => {
-        const query = new URLSearchParams({transactions: id, with: 'evidence', time: String(Date.now())});
-        const bytes = await peer.bytes(`/v1/proof?${query}`);
+        const bytes = await peer.bytes(proofPath({transactions: id}));
         const {transactions} = await verifyProof(bytes, wallet.fingerprint);
         demand(transactions.length === 1 && transactions[0].id === id, t('catchingUp'));
         return bytes;
@@ -37,6 +37,7 @@ export function receiptScreen(wallet, {id, body, timeMillis}, name = id.slice(0,
     content: [
       facts([...rows.filter(([title]) => isKnown || title !== t('does')), [t('time'), when(timeMillis)]]),
       isKnown && button(t('saveProof'), save, 'main'),
+      payBackButton(wallet, id, body),
       folded(
         t('details'),
         facts([

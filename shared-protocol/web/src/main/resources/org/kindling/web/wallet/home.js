@@ -1,5 +1,5 @@
 // The balance and the history.
-import {decode, fromBase64, fromHex, isOpen, transactionOf} from '../kindling/index.js';
+import {decode, fromBase64, fromHex, isOpen, termsOf, transactionOf} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
 import {button, confirmation, fill, h, open, p} from './dom.js';
@@ -8,8 +8,11 @@ import {t, when} from './language.js';
 import {moreScreen} from './more.js';
 import {payScreen} from './pay.js';
 import {receiveScreen} from './receive.js';
-import {recoveryWarning} from './recovery.js';
+import {objections} from './recovery.js';
 import {hasCode, sentence, sentenceOf} from './refusals.js';
+import {requestLine, waiting} from './requests.js';
+import {adoptionScreen} from './settings.js';
+import {totals, totalsLines, treasuryScreen} from './treasury.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Child} Child */
@@ -69,6 +72,46 @@ function outboxLine(wallet, entry) {
   );
 }
 
+/** @type {(wallet: Wallet, line: import('./wallet.js').Line) => HTMLElement} */
+const reportedLine = (wallet, {from, received, reference, time}) =>
+  h(
+    'li',
+    {},
+    h('strong', {}, from ? t('fromName', {name: wallet.label(wallet.client.parseAddress(from))}) : t('carriedOver')),
+    h('strong', {}, `+${wallet.amount(received)}`),
+    reference && p(reference),
+    p(`${t('reported')} · ${when(Date.parse(time))}`, 'quiet')
+  );
+
+/** @type {(wallet: Wallet) => {heading: string, amount: string, note: string}} */
+function ownBalance(wallet) {
+  if (wallet.isTreasury(wallet.account)) return totals(wallet);
+  const {proven} = wallet.stored;
+  return {
+    heading: wallet.nameOf(wallet.address) || t('yourBalance'),
+    amount: proven && (wallet.stored.books || !wallet.has('books')) ? wallet.amount(proven.units) : '…',
+    note: proven?.limit ? t('creditTo', {amount: wallet.amount(-proven.limit)}) : ''
+  };
+}
+
+/** @type {(wallet: Wallet) => Child[]} */
+function waitingLines(wallet) {
+  const lines = waiting(wallet).map(request => requestLine(wallet, request, termsOf(request).payer));
+  const adopt = async () => open(await adoptionScreen(wallet, wallet.key.publicKey));
+  return [
+    lines.length > 0 &&
+      h('section', {class: 'card waits'}, h('h2', {}, t('waitsForYou')), h('ul', {class: 'list'}, ...lines)),
+    wallet.stored.books?.isProposed && button(t('askedToBeTreasury'), adopt)
+  ];
+}
+
+/** @type {(wallet: Wallet) => Child} */
+function treasuryCard(wallet) {
+  if (!wallet.treasury || !(wallet.signsForTreasury || wallet.isAdmin)) return false;
+  const show = button(t('treasury'), async () => open(await treasuryScreen(wallet)));
+  return wallet.isTreasury(wallet.account) ? show : h('section', {class: 'card stack club'}, totalsLines(wallet), show);
+}
+
 /** @type {(wallet: Wallet) => {text: string, style: string}} */
 function status({failure, isFresh, stored: {proven, needsLink}, client}) {
   if (failure) {
@@ -89,6 +132,7 @@ function status({failure, isFresh, stored: {proven, needsLink}, client}) {
 export function homeScreen(wallet, onSwitch) {
   const owner = p('', 'quiet');
   const balance = p('', 'amount');
+  const credit = p('', 'quiet');
   const state = h('p', {role: 'status'});
   const actions = h(
     'div',
@@ -104,11 +148,14 @@ export function homeScreen(wallet, onSwitch) {
   const finalText = wallet.client.charter.rules.voting ? t('final') : t('recorded');
   let shown = '';
   const onChange = () => {
-    const {proven, outbox, members} = wallet.stored;
+    const {proven, outbox, members, books} = wallet.stored;
     const {text, style} = status(wallet);
-    fill(owner, wallet.nameOf(wallet.address) || t('yourBalance'));
+    const {heading, amount, note} = ownBalance(wallet);
+    fill(owner, heading);
+    fill(credit, note);
     if (state.textContent !== text) fill(state, text);
-    fill(balance, proven ? wallet.amount(proven.units) : '…');
+    fill(balance, amount);
+    balance.classList.toggle('bad', (proven?.units ?? 0) < 0);
     state.className = style;
     const {history} = wallet;
     // Drawn anew only after a change, so that a keyboard or a screen reader keeps its place.
@@ -116,29 +163,34 @@ export function homeScreen(wallet, onSwitch) {
       outbox.map(entry => [entry.ticket, progress(wallet, entry), entry.id, entry.isHidden, entry.isCopied]),
       history.map(each => each.id),
       members.map(member => [member.name, member.role, member.isMachine]),
-      proven?.recoveryDue,
+      [proven?.recoveryDue, proven?.isRecovering, proven?.noticeDue, proven?.role],
+      [books, waiting(wallet), wallet.reported],
       !wallet.failure
     ]);
     older.hidden = !wallet.older;
     if (content === shown) return;
     shown = content;
-    fill(warning, ...recoveryWarning(wallet));
+    fill(warning, ...objections(wallet), ...waitingLines(wallet), treasuryCard(wallet));
     warning.hidden = !warning.childElementCount;
+    const finalLines = history.map(each => {
+      const body = decode('Body', fromBase64(each.body));
+      const receipt = button(
+        `${finalText} · ${when(each.timeMillis)} ›`,
+        () => open(receiptScreen(wallet, {...each, body})),
+        'plain'
+      );
+      return {millis: each.timeMillis, element: line(wallet, body, receipt)};
+    });
+    const reported = wallet.reported
+      .filter(each => !history.some(({id}) => id === each.id))
+      .map(each => ({millis: Date.parse(each.time), element: reportedLine(wallet, each)}));
     fill(
       lines,
       ...outbox
         .filter(entry => !entry.isHidden && !history.some(each => each.id === entry.id))
         .reverse()
         .map(entry => outboxLine(wallet, entry)),
-      ...history.map(each => {
-        const body = decode('Body', fromBase64(each.body));
-        const receipt = button(
-          `${finalText} · ${when(each.timeMillis)} ›`,
-          () => open(receiptScreen(wallet, {...each, body})),
-          'plain'
-        );
-        return line(wallet, body, receipt);
-      })
+      ...[...finalLines, ...reported].sort((a, b) => b.millis - a.millis).map(each => each.element)
     );
     empty.hidden = lines.childElementCount > 0;
   };
@@ -147,7 +199,7 @@ export function homeScreen(wallet, onSwitch) {
     onChange,
     content: [
       // The status changes its height by itself; above the buttons it would move them away from under a finger.
-      h('section', {class: 'card stack'}, h('div', {}, owner, balance), actions, state),
+      h('section', {class: 'card stack'}, h('div', {}, owner, balance, credit), actions, state),
       warning,
       h('h2', {}, t('history')),
       lines,

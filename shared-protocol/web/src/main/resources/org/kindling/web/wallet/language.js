@@ -20,6 +20,7 @@ export const language = wanted.map(tag => tag.split('-')[0]).find(code => code i
 const locale = `${wanted[0] ?? 'en'}-u-nu-latn`;
 const numbers = new Intl.NumberFormat(locale);
 const point = numbers.formatToParts(0.5).find(part => part.type === 'decimal')?.value ?? '.';
+export const hasDecimalComma = point === ',';
 
 /** @type {(name: TextName, values?: Record<string, string | number>) => string} */
 export const t = (name, values = {}) => TEXTS[language][name].replace(/\{(\w+)}/g, (_, key) => String(values[key]));
@@ -29,6 +30,7 @@ export const t = (name, values = {}) => TEXTS[language][name].replace(/\{(\w+)}/
  * @type {(unit: Unit, units: number) => string}
  */
 export function shownAmount(unit, units) {
+  if (units < 0) return `−${shownAmount(unit, -units)}`;
   const [whole, fraction] = amountNumber(unit, units).split('.');
   return `${numbers.format(Number(whole))}${fraction ? point + fraction : ''} ${unit.symbol}`.trim();
 }
@@ -46,3 +48,7 @@ export const readAmount = (unit, text) =>
 /** @param {number} millis */
 export const when = millis =>
   new Date(millis).toLocaleString(locale, {dateStyle: 'medium', timeStyle: 'short'}).replace(/\p{Cf}/gu, '');
+
+/** @type {(date: string, options?: Intl.DateTimeFormatOptions) => string} as in 2027-01-31 */
+export const day = (date, options = {dateStyle: 'medium'}) =>
+  new Date(date).toLocaleDateString(locale, {...options, timeZone: 'UTC'}).replace(/\p{Cf}/gu, '');

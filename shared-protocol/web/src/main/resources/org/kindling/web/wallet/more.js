@@ -6,10 +6,14 @@ import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
 import {t} from './language.js';
 import {accountScreen, recoveryScreen} from './recovery.js';
 import {demand} from './refusals.js';
+import {requestsScreen} from './requests.js';
+import {adoptScreen} from './settings.js';
 import {page, shared} from './sharing.js';
 import {codeButton, wordList} from './start.js';
+import {statementScreen} from './statement.js';
 import * as storage from './storage.js';
 import {treasurerScreen} from './treasurer.js';
+import {totals} from './treasury.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -32,13 +36,25 @@ export function moreScreen(wallet, onSwitch) {
       const {name} = decode('Charter', fromBase64(storage.read(other)?.client.charter ?? '')).rules;
       return button(t('switchTo', {name}), () => use(other));
     });
+  const hasBooks = wallet.has('books');
+  const hasMembers = hasBooks && Boolean(wallet.client.charter.rules.membership);
+  /** @param {boolean} areOrders */
+  const showRequests = async areOrders => open(await requestsScreen(wallet, wallet.account, areOrders));
   return {
     title: t('more'),
     content: [
       wallet.isAdmin && button(t('treasurer'), async () => open(await treasurerScreen(wallet)), 'main'),
+      hasMembers &&
+        wallet.isAdmin &&
+        !wallet.treasury &&
+        button(t('adopt'), async () => open(await adoptScreen(wallet))),
+      hasMembers && button(t('requestsAndBills'), () => showRequests(false)),
+      hasMembers && button(t('orders'), () => showRequests(true)),
+      hasBooks && button(t('statement'), async () => open(await statementScreen(wallet, false))),
       button(t('notariseFile'), () => open(notariseScreen(wallet))),
       button(t('checkProof'), () => open(checkScreen(wallet.fingerprint))),
       button(t('cosign'), () => open(cosignScreen(wallet))),
+      wallet.treasury && p(`${totals(wallet).heading} ${totals(wallet).amount}.`, 'quiet'),
       h('h2', {}, t('thisWallet')),
       button(t('showWords'), () => open(words)),
       button(t('move'), () => open(moveScreen(wallet, use))),

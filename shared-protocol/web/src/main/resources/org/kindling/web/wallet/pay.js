@@ -1,4 +1,5 @@
 // Paying by name, address or request, with a confirmation.
+import {tagged, utf8} from '../kindling/bytes.js';
 import {
   ROLES,
   addressOf,
@@ -9,15 +10,18 @@ import {
   hex,
   isOpen,
   missingSignatures,
+  movements,
   payees,
+  payloads,
   recipient,
   requestText,
   searchMembers,
   signedAsync,
   transactionOf
 } from '../kindling/index.js';
-import {deed} from './deeds.js';
+import {purposeRows} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p} from './dom.js';
+import {actingFor, reviewScreen} from './fields.js';
 import {t, typedAmount, when} from './language.js';
 import {goHome} from './navigation.js';
 import {demand} from './refusals.js';
@@ -27,6 +31,7 @@ import {scanner, shared} from './sharing.js';
 /** @typedef {import('./dom.js').Screen} Screen */
 /** @import {Fields} from '../kindling/schema.js' */
 /** @import {Signable} from '../kindling/messages.js' */
+/** @typedef {{to: Uint8Array, amount: number, reference: string}} Order */
 
 const SUGGESTIONS_MAX = 12;
 /** For this long, an equal payment without a request or a reference counts as a repetition. */
@@ -41,6 +46,7 @@ export function payScreen(wallet, request) {
   const suggestions = h('div', {class: 'row chips'});
   const more = p(t('moreNames'), 'quiet');
   let isRequested = false;
+  let code = '';
   /** The payee of a request, and the text that stands for it in the field. */
   let requested = {address: '', shown: ''};
   /** @param {string} address */
@@ -53,6 +59,7 @@ export function payScreen(wallet, request) {
     demand(fields.has('pay'), t('noRequest'));
     demand(wallet.fingerprint.startsWith(fields.get('network') ?? '-'), t('otherNetwork'));
     isRequested = fields.has('units');
+    code = fields.get('id') ?? '';
     showPayee(fields.get('pay') ?? '');
     amount.value = /^\d{1,15}$/.test(fields.get('units') ?? '') ? typedAmount(unit, Number(fields.get('units'))) : '';
     reference.value = fields.get('for') ?? '';
@@ -91,10 +98,10 @@ export function payScreen(wallet, request) {
     );
     const units = wallet.parseAmount(amount.value);
     demand(units > 0, t('amountZero'));
-    demand(units <= available(wallet), t('haveOnly', {amount: wallet.amount(available(wallet))}));
+    demand(units <= wallet.available, t('haveOnly', {amount: wallet.amount(wallet.available)}));
     const text = wallet.has('references') ? checkedReference(reference.value) : '';
-    const transfer = {payments: [{to: wallet.client.parseAddress(address), amount: units}], reference: text};
-    open(confirmScreen(wallet, {transfer}, isRequested));
+    const order = {to: wallet.client.parseAddress(address), amount: units, reference: text};
+    open(confirmScreen(wallet, order, isRequested, code));
   };
   to.addEventListener('input', () => {
     if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
@@ -105,6 +112,7 @@ export function payScreen(wallet, request) {
     title: t('pay'),
     onChange: suggest,
     content: [
+      actingFor(wallet, wallet.account),
       scanner(take),
       form(
         t('review'),
@@ -113,34 +121,27 @@ export function payScreen(wallet, request) {
         suggestions,
         more,
         field(unit.symbol ? t('amountIn', {unit: unit.symbol}) : t('amount'), amount),
-        wallet.has('references') && field(t('publicReference'), reference)
+        wallet.has('references') &&
+          field(t(wallet.stored.books?.privateDebts ? 'optionalReference' : 'publicReference'), reference)
       )
     ]
   };
 }
 
-/** The balance without what is on its way. @param {Wallet} wallet */
-function available(wallet) {
-  const {proven, outbox} = wallet.stored;
-  const leaving = outbox
-    .filter(isOpen)
-    .map(entry => deed(wallet, {...transactionOf(entry).body, sender: wallet.account}).units ?? 0);
-  return Math.max(
-    0,
-    leaving.reduce((rest, units) => rest + units, proven?.units ?? 0)
-  );
-}
-
 /**
- * The warning if this account has made the same payment, or is making it.
- * @type {(wallet: Wallet, transfer: Fields<'Transfer'>, isRequested: boolean) => string | undefined}
+ * The warning if an account has made the same payment, or is making it.
+ * @type {(wallet: Wallet, account: Uint8Array, order: Order, isRequested: boolean) => string | undefined}
  */
-function repetition(wallet, {payments: [{to, amount}], reference}, isRequested) {
+export function repetition(wallet, account, {to, amount, reference}, isRequested) {
   /** @param {Fields<'Body'>} body */
-  const isSame = ({sender, transfer}) =>
-    wallet.isOwn(sender) &&
-    transfer?.reference === reference &&
-    transfer.payments.some(each => hex(each.to) === hex(to) && each.amount === amount);
+  const isSame = body =>
+    movements({...body, answer: body.answer ?? body.cosign?.answer}).some(
+      each =>
+        hex(each.from) === hex(addressOf(account)) &&
+        each.purpose.reference === reference &&
+        hex(each.to) === hex(to) &&
+        each.amount === amount
+    );
   const made = wallet.history.find(line => isSame(decode('Body', fromBase64(line.body))));
   if (made && (isRequested || reference || Date.now() - made.timeMillis < REPETITION_MILLIS)) {
     return t('paidOn', {time: when(made.timeMillis)});
@@ -151,25 +152,35 @@ function repetition(wallet, {payments: [{to, amount}], reference}, isRequested) 
   return isOnItsWay ? t('paidOnItsWay') : undefined;
 }
 
-/** @type {(wallet: Wallet, payload: {transfer: Fields<'Transfer'>}, isRequested: boolean) => Screen} */
-function confirmScreen(wallet, payload, isRequested) {
-  const {
-    payments: [{to, amount}],
-    reference
-  } = payload.transfer;
+/**
+ * @param {Wallet} wallet
+ * @param {Order} order
+ * @param {boolean} isRequested
+ * @param {string} code names a request, which the ledger then lets an account pay once; may be empty
+ * @returns {Screen}
+ */
+function confirmScreen(wallet, order, isRequested, code) {
+  const {to, amount, reference} = order;
+  const payments = [{to, amount}];
+  const mark = tagged('wallet-request', utf8(JSON.stringify([code, hex(to), amount, reference])));
+  // A member who was warned means to pay again.
+  const payload = () =>
+    code && wallet.has('books') && !warning.textContent
+      ? payloads.booking(payments, payloads.purpose({reference}), mark)
+      : {transfer: {payments, reference}};
   const address = wallet.client.addressText(to);
   const {feePerKibMin, membership} = wallet.client.charter.rules;
   const member = wallet.memberAt(address);
   const doubt = !member
     ? membership && 'toStranger'
-    : member.role === ROLES.none
+    : member.role === ROLES.none && !member.isTreasury
       ? 'toFormer'
       : member.isMachine && 'toMachine';
   const warning = h('p', {class: 'bad', role: 'alert'});
-  const pay = confirmation('', () => sendOrPassOn(wallet, payload));
+  const pay = confirmation('', () => sendOrPassOn(wallet, payload()));
   // Another tab may pay the same while this screen is open.
   const onChange = () => {
-    const text = repetition(wallet, payload.transfer, isRequested) ?? '';
+    const text = repetition(wallet, wallet.account, order, isRequested) ?? '';
     if (pay.hasAttribute('aria-disabled') || (pay.textContent && warning.textContent === text)) return;
     fill(warning, text);
     fill(pay, t(text ? 'payAgain' : 'payAmount', {amount: wallet.amount(amount)}));
@@ -178,9 +189,9 @@ function confirmScreen(wallet, payload, isRequested) {
     title: t('confirm'),
     onChange,
     content: [
+      actingFor(wallet, wallet.account),
       p(wallet.amount(amount), 'amount'),
       facts([
-        [t('from'), wallet.stored.account && wallet.label(addressOf(wallet.account))],
         [t('to'), member && wallet.label(to)],
         [t('address'), !member?.isMachine && !wallet.isKnownByName(address) && address],
         [t('reference'), reference],
@@ -188,6 +199,7 @@ function confirmScreen(wallet, payload, isRequested) {
       ]),
       doubt && p(t(doubt), 'bad'),
       warning,
+      amount > (wallet.stored.proven?.units ?? 0) && p(t('usesCredit')),
       p(t('irreversible'), 'quiet'),
       pay
     ]
@@ -195,14 +207,50 @@ function confirmScreen(wallet, payload, isRequested) {
 }
 
 /**
- * Sends a payload, or shows the request for the other signers if the account needs them.
- * @type {(wallet: Wallet, payload: Partial<Fields<'Body'>>) => Promise<void>}
+ * Returns a payment that the account has received, if it has not done that yet.
+ * @type {(wallet: Wallet, id: string, body: Fields<'Body'>) => import('./dom.js').Child}
  */
-export async function sendOrPassOn(wallet, payload) {
-  const {client, account, stored} = wallet;
-  const body = stored.proven?.hasSigners && (await client.draft(payload, account).catch(() => undefined));
-  if (body && body.signers && body.signers.needed > 1) return signAndPassOn(wallet, {body});
-  await wallet.send(payload);
+export function payBackButton(wallet, id, body) {
+  const {account} = wallet;
+  const own = hex(addressOf(account));
+  const mistake = movements(body).find(({from, to}) => hex(to) === own && hex(from) !== own);
+  if (!mistake || body.inherit || !wallet.has('books')) return false;
+  const corrected = wallet.history.map(line => hex(decode('Body', fromBase64(line.body)).booking?.corrects ?? []));
+  if (corrected.includes(id)) return p(t('paidBack'), 'good');
+  return button(t('payBack'), () => {
+    demand(mistake.amount <= wallet.available, t('haveOnly', {amount: wallet.amount(wallet.available)}));
+    open(
+      reviewScreen(wallet, {
+        account,
+        units: mistake.amount,
+        rows: [[t('to'), wallet.label(mistake.from)], ...purposeRows(mistake.purpose).slice(1)],
+        label: t('payBack'),
+        action: () => sendOrPassOn(wallet, payloads.payingBack(id, mistake))
+      })
+    );
+  });
+}
+
+/**
+ * Sends a payload. If the account needs several signers, it sends a vote or shows the text for the others.
+ * @param {Wallet} wallet
+ * @param {Partial<Fields<'Body'>>} payload
+ * @param {Uint8Array} [account]
+ * @param {boolean} [needsText] whether the ledger takes no vote for it
+ */
+export async function sendOrPassOn(wallet, payload, account = wallet.account, needsText = false) {
+  const {client, stored} = wallet;
+  const mayBeShared = stored.proven?.hasSigners || !wallet.isOwn(account);
+  const body = mayBeShared && (await client.draft(payload, account).catch(() => undefined));
+  const parts = stored.books?.privateDebts ? payloads.oneForEach(payload) : [payload];
+  if (body && body.signers && body.signers.needed > 1) {
+    const canVote = !needsText && wallet.has('books') && wallet.members.some(member => member.key === hex(account));
+    const votes = parts.flatMap(part => payloads.cosign(account, part) ?? []);
+    if (!canVote || votes.length < parts.length) return signAndPassOn(wallet, {body});
+    for (const vote of votes) await wallet.send(vote, wallet.key.publicKey);
+  } else {
+    for (const part of parts) await wallet.send(part, account);
+  }
   return goHome();
 }
 

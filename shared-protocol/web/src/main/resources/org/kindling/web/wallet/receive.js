@@ -1,4 +1,5 @@
 // A request for a payment, as a QR code and a link, and the payments that arrive while it is shown.
+import {hex, random} from '../kindling/bytes.js';
 import {checkedReference, decode, fromBase64} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {facts, field, fill, form, h, p} from './dom.js';
@@ -41,7 +42,8 @@ export function receiveScreen(wallet) {
       pay: wallet.address,
       network: wallet.fingerprint.slice(0, 8),
       ...(units && {units: `${units}`}),
-      ...(text && {for: text})
+      ...(text && {for: text}),
+      ...(units && wallet.has('books') && {id: hex(random(6))})
     });
     asked = {units, text, timeMillis: Date.now(), earlier: new Set(wallet.history.map(line => line.id))};
     onChange();

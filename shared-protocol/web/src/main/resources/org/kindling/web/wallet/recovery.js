@@ -1,9 +1,10 @@
 // Recovery by the administrators, and signing for another account.
-import {ROLES, addressOf, entries, fromHex, hex, recipient} from '../kindling/index.js';
+import {ROLES, addressOf, entries, fromHex, hex, keysOf, recipient} from '../kindling/index.js';
 import {stateOf} from '../kindling/state.js';
-import {VERBATIM, button, choice, confirmation, facts, field, form, h, p} from './dom.js';
+import {decisionScreen} from './decisions.js';
+import {VERBATIM, button, choice, confirmation, facts, field, form, h, open, p} from './dom.js';
 import {t, when} from './language.js';
-import {signAndPassOn} from './pay.js';
+import {sendOrPassOn, signAndPassOn} from './pay.js';
 import {demand} from './refusals.js';
 import {shared} from './sharing.js';
 import * as storage from './storage.js';
@@ -30,15 +31,32 @@ async function setRecovery(wallet, millis) {
   await signAndPassOn(wallet, {body: {...body, signers}});
 }
 
-/** @param {Wallet} wallet */
-export function recoveryWarning(wallet) {
-  const due = wallet.stored.proven?.recoveryDue ?? 0;
-  return due <= Date.now()
-    ? []
-    : [
-        h('p', {class: 'bad', role: 'alert'}, t('recoveryRuns', {time: when(due)})),
-        button(t('stopRecovery'), async () => setRecovery(wallet, await recoveryMillis(wallet)))
-      ];
+/**
+ * The periods in which this wallet can object. A pause prolongs them, so each time is the earliest one.
+ * @param {Wallet} wallet
+ */
+export function objections(wallet) {
+  const {proven, books} = wallet.stored;
+  const {treasury, client, key} = wallet;
+  /** @type {(text: import('./language.js').TextName, due: number, label: string, stop: () => unknown) => Node[]} */
+  const warning = (text, due, label, stop) => [
+    h('p', {class: 'bad', role: 'alert'}, t(text, {time: when(Math.max(due, Date.now()))})),
+    button(label, stop)
+  ];
+  const found = [];
+  if (proven && (proven.isRecovering ?? proven.recoveryDue > Date.now())) {
+    const stop = async () => setRecovery(wallet, await recoveryMillis(wallet));
+    found.push(...warning('recoveryRuns', proven.recoveryDue, t('stopRecovery'), stop));
+  }
+  if (treasury && wallet.signsForTreasury && !wallet.isOwn(treasury) && books?.control?.standing.isRecovering) {
+    const stop = async () => sendOrPassOn(wallet, {setKeys: await keysOf(client, treasury)}, treasury);
+    found.push(...warning('treasuryRecovery', books.control.standing.recoveryDue, t('stopRecovery'), stop));
+  }
+  if (proven?.noticeDue) {
+    const object = async () => open(await decisionScreen(wallet, {member: key.publicKey, role: ROLES.admin}));
+    found.push(...warning('noticeRuns', proven.noticeDue, t('object'), object));
+  }
+  return found;
 }
 
 /** @type {(wallet: Wallet) => Promise<Screen>} */
@@ -66,7 +84,9 @@ export function accountScreen(wallet, onSwitch) {
   const hasOwnAccount = !wallet.client.charter.rules.membership || wallet.stored.proven?.role !== ROLES.none;
   /** @param {string | undefined} account */
   const use = async account => {
-    await storage.update(wallet.fingerprint, stored => stored && {...stored, account, proven: undefined, history: []});
+    const shared = [...new Set([...(wallet.stored.shared ?? []), ...(account ? [account] : [])])];
+    const other = {account, shared, proven: undefined, history: [], requests: []};
+    await storage.update(wallet.fingerprint, stored => stored && {...stored, ...other});
     onSwitch();
   };
   const find = async () => {

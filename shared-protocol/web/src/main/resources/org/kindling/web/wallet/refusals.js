@@ -53,7 +53,17 @@ export const CODES = {
   anotherKey: 'carries-another-key',
   lastValidator: 'last-validator',
   tooFewRunning: 'too-few-running',
-  carriesValidator: 'carries-validator'
+  carriesValidator: 'carries-validator',
+  badDate: 'bad-date bad-schedule',
+  badCategory: 'bad-category',
+  badParties: 'bad-parties',
+  noTreasury: 'no-treasury',
+  treasuryNamed: 'treasury-named',
+  wrongDirection: 'wrong-direction not-a-party',
+  alreadyBooked: 'already-booked',
+  requestClosed: 'request-closed unknown-request not-due',
+  signerRemoved: 'signer-removed',
+  keptPrivate: 'private-debts'
 };
 
 /** A failure whose message is in the member's language already. */

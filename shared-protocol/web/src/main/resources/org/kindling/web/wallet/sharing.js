@@ -18,9 +18,9 @@ function qr(text, label) {
 
 /**
  * A text as a QR code, and to copy or, unless it is secret, to send.
- * @type {(text: string, label: string, options?: {isSecret?: boolean}) => HTMLElement}
+ * @type {(text: string, label: string, options?: {isSecret?: boolean, isProse?: boolean}) => HTMLElement}
  */
-export function shared(text, label, {isSecret} = {}) {
+export function shared(text, label, {isSecret, isProse} = {}) {
   const box = h('textarea', {readonly: '', rows: '3', class: 'code', 'aria-label': label}, text);
   const asText = folded(t('asText'), box);
   const copy = button(t('copy'), async () => {
@@ -39,12 +39,15 @@ export function shared(text, label, {isSecret} = {}) {
   return h(
     'div',
     {class: 'stack'},
-    h('strong', {}, label),
-    text.length <= QR_CHARACTERS_MAX && qr(text, label),
+    isProse ? h('p', {class: 'card'}, text) : h('strong', {}, label),
+    !isProse && text.length <= QR_CHARACTERS_MAX && qr(text, label),
     h('div', {class: 'row'}, copy, send),
     asText
   );
 }
+
+/** Words for a chat or a mail. @type {(text: string, label: string) => HTMLElement} */
+export const message = (text, label) => shared(text, label, {isProse: true});
 
 /**
  * A button that reads a QR code from a photo, in browsers that can; elsewhere the camera app opens the link.

@@ -3,12 +3,15 @@ import {transact} from './database.js';
 
 /**
  * @typedef {object} Status the last that was proven
- * @property {number} units the balance
+ * @property {number} units the balance less the debt
+ * @property {number} [limit] what the account may owe
  * @property {number} [nonce]
  * @property {number} timeMillis
  * @property {number} role of the wallet's own key
  * @property {boolean} hasSigners whether the account has ever changed its keys
  * @property {number} recoveryDue 0 without a recovery
+ * @property {boolean} [isRecovering] whether that can still be stopped
+ * @property {number} [noticeDue] from when on other administrators can remove this one, at the earliest
  * @property {number} version of the rules
  */
 
@@ -20,7 +23,10 @@ import {transact} from './database.js';
  * @property {import('../kindling/client.js').Saved} client
  * @property {string} [invitation] the link, until the join is final
  * @property {string} [account] the first key of another account for which this wallet signs
+ * @property {string[]} [shared] the first keys of all such accounts that were opened here
  * @property {Status} [proven]
+ * @property {import('./books.js').KeptBooks} [books] from version 3 of the rules on
+ * @property {import('../kindling/requests.js').ProvenRequest[]} [requests] what its accounts may still have to pay
  * @property {boolean} [needsLink] whether the trusted validators no longer lead to the present ones
  * @property {import('./handover.js').Entry[]} outbox
  * @property {{id: string, cursor: string, timeMillis: number, body: string}[]} history proven, newest first

@@ -24,7 +24,9 @@ import {t, when} from './language.js';
 import {goHome} from './navigation.js';
 import {isAtLocalName} from './origin.js';
 import {demand} from './refusals.js';
+import {limitScreen} from './settings.js';
 import {download, page, shared} from './sharing.js';
+import {bookingScreen} from './treasury.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -34,6 +36,9 @@ const VALID_MILLIS = 7 * 86_400_000;
 const LINK_PEERS_MAX = 4;
 /** The export is the same in every language. */
 const CSV_ROLES = ['', 'member', 'validator', 'administrator'];
+
+/** @param {Member} member */
+const unitsOf = ({balance, debt = 0}) => balance - debt;
 
 /** @param {string} text */
 const invitationIn = text => present(parseLink(text).invitation);
@@ -55,9 +60,11 @@ async function dropSpent(wallet) {
 
 /** @type {(wallet: Wallet) => Promise<Screen>} */
 export async function treasurerScreen(wallet) {
-  await Promise.all([wallet.loadMembers(), dropSpent(wallet)]);
+  await Promise.all([wallet.loadMembers(), wallet.isAdmin && dropSpent(wallet)]);
   const members = h('ul', {class: 'list'});
   const machines = h('ul', {class: 'list'});
+  const former = h('ul', {class: 'list'});
+  const formerTitle = h('h2', {}, t('formerMembers'));
   const invitations = h('div', {class: 'stack'});
   /** @param {Member} member */
   const row = member =>
@@ -65,9 +72,10 @@ export async function treasurerScreen(wallet) {
       'li',
       {},
       h('strong', {}, wallet.label(wallet.client.parseAddress(member.address))),
-      h('span', {}, wallet.amount(member.balance)),
+      h('span', {class: member.debt ? 'bad' : ''}, member.isTreasury ? t('treasury') : wallet.amount(unitsOf(member))),
       button(`${ROLE_WORDS[member.role]} ›`, () => open(memberScreen(wallet, member)), 'plain')
     );
+  const formerWithMoney = () => wallet.stored.members.filter(each => !wallet.members.includes(each) && unitsOf(each));
   let shown = '';
   const onChange = () => {
     const {stored} = wallet;
@@ -76,6 +84,8 @@ export async function treasurerScreen(wallet) {
     shown = content;
     fill(members, ...wallet.members.filter(member => !member.isMachine).map(row));
     fill(machines, ...wallet.members.filter(member => member.isMachine).map(row));
+    fill(former, ...formerWithMoney().map(row));
+    formerTitle.hidden = !former.childElementCount;
     fill(
       invitations,
       !stored.invitations.length && p(t('noInvitations'), 'quiet'),
@@ -88,28 +98,30 @@ export async function treasurerScreen(wallet) {
       '\ufeff' +
         csv([
           ['name', 'role', 'balance', 'address'],
-          ...wallet.members.map(member => [
+          ...[...wallet.members, ...formerWithMoney()].map(member => [
             member.name,
             CSV_ROLES[member.role],
-            amountNumber(wallet.client.unit, member.balance),
+            member.isTreasury ? '' : amountNumber(wallet.client.unit, unitsOf(member)),
             member.address
           ])
         ])
     );
   return {
-    title: t('treasurer'),
+    title: t(wallet.treasury ? 'members' : 'treasurer'),
     onChange,
     content: [
       h(
         'div',
         {class: 'row'},
-        button(t('invite'), () => open(inviteScreen(wallet)), 'main'),
+        wallet.isAdmin && button(t('invite'), () => open(inviteScreen(wallet)), 'main'),
         button(t('export'), save)
       ),
-      h('h2', {}, t('openInvitations')),
-      invitations,
+      wallet.isAdmin && h('h2', {}, t('openInvitations')),
+      wallet.isAdmin && invitations,
       h('h2', {}, t('members')),
       members,
+      formerTitle,
+      former,
       folded(t('machines'), machines)
     ]
   };
@@ -124,7 +136,11 @@ function checkUnused(wallet, name, key) {
 }
 
 /** @type {(wallet: Wallet, member: Member) => Screen} */
-function memberScreen(wallet, {key, name, role, address, balance}) {
+function memberScreen(wallet, member) {
+  const {key, name, role, address, isTreasury, debt, limit} = member;
+  const canBook = wallet.signsForTreasury && !isTreasury;
+  const hasCredit = wallet.treasury && !isTreasury && role !== ROLES.none;
+  const decides = wallet.isAdmin && role !== ROLES.none;
   const input = h('input', {value: name, autocomplete: 'off'});
   const rename = async () => {
     checkUnused(wallet, input.value, key);
@@ -137,13 +153,17 @@ function memberScreen(wallet, {key, name, role, address, balance}) {
     title: wallet.label(wallet.client.parseAddress(address)),
     content: [
       facts([
-        [t('balance'), wallet.amount(balance)],
+        [t('balance'), !isTreasury && wallet.amount(unitsOf(member))],
+        [t('creditLimit'), hasCredit && wallet.amount(limit ?? wallet.stored.books?.defaultLimit ?? 0)],
         [t('role'), ROLE_WORDS[role]],
         [t('address'), !wallet.isKnownByName(address) && address]
       ]),
-      wallet.has('renaming') && form(t('rename'), rename, field(t('name'), input)),
-      role === ROLES.member && button(t('makeAdmin'), () => decide(ROLES.admin)),
-      button(t('remove'), () => decide(ROLES.none))
+      canBook && button(t('kindDeposit'), () => open(bookingScreen(wallet, 'deposit', member))),
+      canBook && Boolean(debt) && button(t('kindWriteOff'), () => open(bookingScreen(wallet, 'write-off', member))),
+      decides && hasCredit && button(t('creditLimit'), async () => open(await limitScreen(wallet, member))),
+      decides && wallet.has('renaming') && form(t('rename'), rename, field(t('name'), input)),
+      decides && role === ROLES.member && button(t('makeAdmin'), () => decide(ROLES.admin)),
+      decides && button(t('remove'), () => decide(ROLES.none))
     ]
   };
 }

@@ -1,10 +1,10 @@
 // The wallet of one network: keeps what is stored in step with the ledger.
+import {standingEntries, standingIn} from '../kindling/books.js';
 import {
   Client,
   Key,
   Outbox,
   ROLES,
-  accountIn,
   addressOf,
   base64,
   compareCursors,
@@ -14,16 +14,19 @@ import {
   entries,
   fromBase64,
   fromHex,
+  fundsOf,
   hex,
   isOpen,
   linkOf,
   linkText,
   listMembers,
+  movements,
   namesake,
   parseLink,
   transactionOf
 } from '../kindling/index.js';
 import {hasFeature, stateOf} from '../kindling/state.js';
+import {loadBooks} from './books.js';
 import {codeOf, isLive, keptPinned, pinned} from './handover.js';
 import {readAmount, shownAmount, t, typedAmount} from './language.js';
 import {migrate} from './migration.js';
@@ -34,6 +37,7 @@ import {whileChosen} from './tabs.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('../kindling/proofs.js').ProvenTransaction} ProvenTransaction */
+/** @typedef {{id: string, time: string, received: number, from?: string, reference?: string}} Line of a history */
 
 const PAGE_LINES = 20;
 const HISTORY_KEPT = 200;
@@ -52,12 +56,16 @@ export class Wallet {
   isFresh = false;
   /** The cursor of older history at the peers. @type {string | undefined} */
   older;
+  /** Payments to several, of which private debts allow no proof; the word of a peer. @type {Line[]} */
+  reported = [];
   /** Proven history that is not stored. @type {storage.Stored['history']} */
   #earlier = [];
   #membersMillis = 0;
   /** The newest line of the history when the names were loaded. @type {string | undefined} */
   #namedUpTo;
   #stop = new AbortController();
+  /** Ends the stream of final transactions, which then begins with the present accounts. */
+  #restartStream = () => {};
   #isDue = false;
   #wake = () => {};
   #onChange;
@@ -104,6 +112,38 @@ export class Wallet {
     return this.stored.proven?.role === ROLES.admin;
   }
 
+  /** The first key of the club's account. */
+  get treasury() {
+    const key = this.stored.books?.treasury?.key;
+    return key ? fromHex(key) : undefined;
+  }
+
+  /** @param {Uint8Array} key */
+  isTreasury(key) {
+    return this.stored.books?.treasury?.key === hex(key);
+  }
+
+  get signsForTreasury() {
+    return Boolean(this.stored.books?.control?.signers.includes(hex(this.key.publicKey)));
+  }
+
+  /** The first keys, in hex, of the accounts for which this wallet acts; the shown one is first. */
+  get accounts() {
+    const treasury = this.signsForTreasury ? [hex(this.treasury ?? [])] : [];
+    return [...new Set([hex(this.account), ...treasury, ...(this.stored.shared ?? [])])];
+  }
+
+  /** The balance and the credit, without what is on its way. */
+  get available() {
+    const {proven, outbox} = this.stored;
+    const own = hex(addressOf(this.account));
+    const leaving = outbox
+      .filter(isOpen)
+      .flatMap(entry => movements({...transactionOf(entry).body, sender: fromHex(entry.sender)}))
+      .filter(({from, to}) => hex(from) === own && hex(to) !== own);
+    return fundsOf({...proven, units: leaving.reduce((rest, {amount}) => rest - amount, proven?.units ?? 0)});
+  }
+
   /** Whether the rules of the network have it. @param {import('../kindling/state.js').Feature} feature */
   has(feature) {
     return hasFeature(this.stored.proven?.version ?? 0, feature);
@@ -125,7 +165,7 @@ export class Wallet {
 
   /** Without former ones. */
   get members() {
-    return this.stored.members.filter(member => member.role !== ROLES.none);
+    return this.stored.members.filter(member => member.role !== ROLES.none || member.isTreasury);
   }
 
   /** @param {number} units */
@@ -167,6 +207,7 @@ export class Wallet {
     const text = this.client.addressText(address);
     const member = this.memberAt(text);
     if (!this.client.charter.rules.membership) return `${text.slice(0, 9)}…${text.slice(-6)}`;
+    if (text === this.stored.books?.treasury?.address) return member?.name || t('treasury');
     if (member?.isMachine) return t('machine', {name: member.name || text.slice(-4)});
     if (!member?.name) return t('unnamed', {tail: text.slice(-4)});
     return member.role === ROLES.none ? t('former', {name: member.name}) : member.name;
@@ -196,10 +237,11 @@ export class Wallet {
    * @param {storage.Stored} stored
    * @param {string} sender
    */
-  #finalNonce({history, proven}, sender) {
+  #finalNonce({history, proven, books}, sender) {
     const sent = history.map(line => decode('Body', fromBase64(line.body)));
     return Math.max(
       (this.isOwn(fromHex(sender)) && proven?.nonce) || 0,
+      (books?.treasury?.key === sender && books.control?.standing.nonce) || 0,
       ...sent.filter(body => hex(body.sender) === sender).map(body => body.nonce + 1)
     );
   }
@@ -262,18 +304,25 @@ export class Wallet {
   /** @param {AbortSignal} signal */
   async #listen(signal) {
     while (!signal.aborted) {
+      const stream = new AbortController();
+      const end = (this.#restartStream = () => stream.abort());
+      signal.addEventListener('abort', end);
       try {
+        const addresses = this.accounts.map(key => this.client.addressText(addressOf(fromHex(key))));
         const after = String((await this.client.prove([])).header.height);
         // What became final before the stream begins.
         this.refresh();
-        for await (const transaction of this.client.watch({addresses: [this.address], after, signal})) {
-          await this.#keep([transaction]);
+        for await (const transaction of this.client.watch({addresses, after, signal: stream.signal})) {
+          // The history shows what concerns the own account; a peer's list tells that.
+          if (addresses.length === 1) await this.#keep([transaction]);
+          else this.#membersMillis = 0;
           this.refresh();
         }
       } catch {
         // The regular refresh reports the failure.
         await new Promise(resolve => setTimeout(resolve, RETRY_MILLIS));
       }
+      signal.removeEventListener('abort', end);
     }
   }
 
@@ -282,8 +331,13 @@ export class Wallet {
     await storage.load();
     await this.#prove();
     const before = this.stored.outbox.length;
-    await this.outbox.flush(transaction => this.#keep([transaction]));
+    await this.outbox.flush(async transaction => {
+      // Otherwise the request would wait again for a moment.
+      if (transaction.body.answer ?? transaction.body.cosign) await this.#loadBooks();
+      await this.#keep([transaction]);
+    });
     this.#isDue ||= this.stored.outbox.length < before;
+    if (this.has('books')) await this.#loadBooks();
     await this.#keep(await this.#page(undefined));
     const newest = this.history[0]?.id;
     if (newest !== this.#namedUpTo || Date.now() > this.#membersMillis + MEMBERS_MILLIS) {
@@ -293,23 +347,30 @@ export class Wallet {
     if (this.client.charter.rules.voting === undefined) await this.#dropReverted();
   }
 
+  async #loadBooks() {
+    const before = this.accounts.join();
+    await loadBooks(this);
+    if (this.accounts.join() !== before) this.#restartStream();
+  }
+
+  /** With private debts, only administrators can read this. */
+  async #noticeDue() {
+    const notice = entries.noticeDue(this.key.publicKey);
+    return stateOf(await this.client.prove([notice, entries.pausedBefore(notice), entries.paused()])).prolonged(notice);
+  }
+
   async #prove() {
-    const address = addressOf(this.account);
-    const [role, due, changes] = [
-      entries.role(this.key.publicKey),
-      entries.recoveryDue(address),
-      entries.keyChanges(address)
-    ];
-    const proven = await this.client.prove([address, role, due, changes]);
+    const role = this.isOwn(this.key.publicKey) ? [] : [entries.role(this.key.publicKey)];
+    const proven = await this.client.prove([...standingEntries(this.account), ...role]);
     const state = stateOf(proven);
     const member = state.member(this.key.publicKey);
+    const {keyChanges, ...standing} = standingIn(proven, this.account, this.isTreasury(this.account));
     const latest = {
-      units: accountIn(proven, address).balance,
-      nonce: accountIn(proven, address).nonce,
+      ...standing,
       timeMillis: proven.timeMillis,
       role: member.role,
-      hasSigners: state.keyChanges(address) > 0,
-      recoveryDue: state.recoveryDue(address),
+      hasSigners: keyChanges > 0,
+      noticeDue: member.role === ROLES.admin ? await this.#noticeDue() : 0,
       version: proven.header.version
     };
     await this.store(stored => {
@@ -341,7 +402,7 @@ export class Wallet {
    */
   async #page(before) {
     const path = `/v1/accounts/${this.address}/history?kind=transaction&count=${PAGE_LINES}`;
-    /** @type {{lines: {id: string}[], next?: string}} */
+    /** @type {{lines: Line[], next?: string}} */
     const page = await this.client.ask(peer =>
       peer.json(before ? `${path}&before=${encodeURIComponent(before)}` : path)
     );
@@ -349,7 +410,13 @@ export class Wallet {
     const ids = page.lines.map(line => line.id).filter(id => !known.has(id));
     // After a page of only new lines there may be a gap above the stored ones.
     if (before || !this.#earlier.length || ids.length >= PAGE_LINES) this.older = page.next;
-    return (await this.client.transactions(ids)).map(kept);
+    const proven = await this.client.transactions(ids);
+    if (this.stored.books?.privateDebts) {
+      const others = this.reported.filter(line => !ids.includes(line.id));
+      const unproven = page.lines.filter(line => ids.includes(line.id) && !proven.some(each => each.id === line.id));
+      this.reported = [...unproven.filter(line => line.received > 0), ...others];
+    }
+    return proven.map(kept);
   }
 
   /** @param {(ProvenTransaction | storage.Stored['history'][0])[]} transactions */

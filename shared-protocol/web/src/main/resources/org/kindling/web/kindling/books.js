@@ -1,0 +1,160 @@
+// What transactions move, and the proven totals, credit and signers of a club.
+import {addressOf, entries} from './addresses.js';
+import {hex} from './bytes.js';
+import {ACCOUNTS_MAX} from './client.js';
+import {check} from './errors.js';
+import {ACTIONS} from './payloads.js';
+import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
+
+/** @import {Fields} from './schema.js' */
+/** @typedef {import('./client.js').Client} Client */
+/** @typedef {{from: Uint8Array, to: Uint8Array, amount: number, purpose: Fields<'Purpose'>}} Movement */
+/**
+ * @typedef {object} Treasury
+ * @property {string} key the first key of its account, in hex
+ * @property {string} address
+ * @property {number} owedToMembers the sum of all other balances
+ * @property {number} owedByMembers the sum of all debts
+ * @property {number} circulating the first less the second
+ */
+/** @typedef {{treasury?: Treasury, defaultLimit: number, privateDebts: boolean}} Books */
+/**
+ * @typedef {object} Standing plain JSON
+ * @property {number} units the balance less the debt
+ * @property {number} limit what it may owe
+ * @property {number} nonce
+ * @property {number} keyChanges
+ * @property {number} recoveryDue the earliest end of a recovery; 0 without one
+ * @property {boolean} isRecovering whether its signers can still stop that, also if a pause has outlasted this time
+ */
+
+const KEY_BYTES = 32;
+
+/** A treasury is named once. @type {WeakMap<Client, Uint8Array>} */
+const treasuries = new WeakMap();
+
+/**
+ * The rows of a statement that a transaction makes, as in `Movement` of Java. Fees, stakes and rewards are none.
+ * @type {(body: Fields<'Body'>) => Movement[]}
+ */
+export function movements({sender, transfer, booking, answer, collect, inherit}) {
+  const own = addressOf(sender);
+  const request = collect?.order ?? answer?.request;
+  if (request) {
+    const periods = collect?.periods ?? Number(ACTIONS[answer?.action ?? 0] === 'accept' && !request.schedule.months);
+    const {payer, payee, amount, purpose} = request;
+    return periods ? [{from: addressOf(payer), to: payee, amount: amount * periods, purpose}] : [];
+  }
+  const purpose = booking?.purpose ?? {kind: 0, category: '', reference: transfer?.reference ?? ''};
+  /** @type {Fields<'Payment'>[][]} */
+  const [paid, owed] = [(transfer ?? booking)?.payments ?? inherit?.part.balances ?? [], inherit?.part.debts ?? []];
+  return [
+    ...paid.map(({to, amount}) => ({from: own, to, amount, purpose})),
+    ...owed.map(({to, amount}) => ({from: to, to: own, amount, purpose}))
+  ];
+}
+
+/** The first key of the club's account, if it has one. @param {Client} client */
+export async function treasuryOf(client) {
+  if (!treasuries.has(client) && hasFeature(await client.version(), 'books')) {
+    const key = stateOf(await client.prove(wordsOf(entries.treasury, KEY_BYTES))).bytes(entries.treasury);
+    if (key.length) treasuries.set(client, key);
+  }
+  return treasuries.get(client);
+}
+
+/**
+ * The club's totals and settings; nothing before version 3 of the rules.
+ * @type {(client: Client) => Promise<Books | undefined>}
+ */
+export async function readBooks(client) {
+  if (!hasFeature(await client.version(), 'books')) return undefined;
+  const key = await treasuryOf(client);
+  const totals = [entries.supply(), entries.debts(), entries.defaultLimit(), entries.privateDebts()];
+  const proven = await client.prove(key ? [...totals, addressOf(key)] : totals);
+  const state = stateOf(proven);
+  const settings = {defaultLimit: state.defaultLimit() ?? 0, privateDebts: Boolean(state.privateDebts())};
+  if (!key) return settings;
+  /** @type {Fields<'Voter'>[]} */
+  const founders = client.charter.rules.voting?.founders ?? [];
+  const staked = founders.reduce((sum, founder) => sum + founder.weight, 0);
+  const circulating = state.supply() - staked - accountIn(proven, addressOf(key)).balance;
+  const owed = {owedToMembers: circulating + state.debts(), owedByMembers: state.debts(), circulating};
+  return {...settings, treasury: {key: hex(key), address: client.addressText(addressOf(key)), ...owed}};
+}
+
+/** @param {Uint8Array} address */
+const keyEntries = address => [
+  entries.keyChanges(address),
+  entries.recoveryDue(address),
+  entries.pausedBefore(entries.recoveryDue(address)),
+  entries.paused(),
+  entries.clock()
+];
+
+/** What {@link standingIn} needs in a proof. @param {Uint8Array} key */
+export const standingEntries = key => [
+  addressOf(key),
+  entries.debt(addressOf(key)),
+  entries.role(key),
+  entries.limit(key),
+  entries.defaultLimit(),
+  ...keyEntries(addressOf(key))
+];
+
+/** @type {(proven: import('./proofs.js').Proven, key: Uint8Array, isTreasury: boolean) => Standing} */
+export function standingIn(proven, key, isTreasury) {
+  const [state, address] = [stateOf(proven), addressOf(key)];
+  const {balance, nonce} = accountIn(proven, address);
+  const recoveryDue = state.prolonged(entries.recoveryDue(address));
+  return {
+    units: balance - state.debt(address),
+    limit: state.member(key).role && !isTreasury ? (state.limit(key) ?? state.defaultLimit() ?? 0) : 0,
+    nonce,
+    keyChanges: state.keyChanges(address),
+    recoveryDue,
+    isRecovering: recoveryDue > (hasFeature(proven.header.version, 'pauses') ? state.clock() : Date.now())
+  };
+}
+
+/**
+ * The proven balance and credit of an account.
+ * @param {Client} client
+ * @param {Uint8Array} key its first one
+ */
+export async function standingOf(client, key) {
+  const isTreasury = hex((await treasuryOf(client)) ?? []) === hex(key);
+  return standingIn(await client.prove(standingEntries(key)), key, isTreasury);
+}
+
+/** What an account can pay. A limit may be below the debt. @param {{units: number, limit?: number}} standing */
+export const fundsOf = ({units, limit = 0}) => Math.max(0, units + limit);
+
+/**
+ * The proven signers of an account, and the delay of a recovery that they have chosen.
+ * @type {(client: Client, key: Uint8Array) => Promise<Fields<'AccountKeys'>>}
+ */
+export async function keysOf(client, key) {
+  const address = addressOf(key);
+  const sets = [entries.signers, entries.nextSigners].map(kind => (/** @type {number} */ word) => kind(address, word));
+  const proven = await client.prove([
+    ...keyEntries(address),
+    entries.recoveryMillis(address),
+    ...sets.map(at => at(0))
+  ]);
+  const state = stateOf(proven);
+  const recoveryMillis = state.recoveryMillis(address);
+  if (!state.keyChanges(address)) return {signers: {needed: 1, keys: [key]}, recoveryMillis};
+  const due = state.prolonged(entries.recoveryDue(address));
+  const at = sets[Number(due > 0 && state.clock() >= due)];
+  for (const words = wordsOf(at, accountIn(proven, at(0)).nonce); words.length;) {
+    const part = await client.prove([entries.keyChanges(address), ...words.splice(0, ACCOUNTS_MAX - 1)]);
+    check(stateOf(part).keyChanges(address) === state.keyChanges(address), 'incomplete', 'The keys have just changed.');
+    part.accounts.forEach((account, entry) => proven.accounts.set(entry, account));
+  }
+  const stored = state.bytes(at);
+  const keys = Array.from({length: (stored.length - 1) / KEY_BYTES}, (_, i) =>
+    stored.slice(1 + i * KEY_BYTES, 1 + (i + 1) * KEY_BYTES)
+  );
+  return {signers: {needed: stored[0], keys}, recoveryMillis};
+}

@@ -1,0 +1,205 @@
+// Requests and standing orders: what waits for an answer, the lists, and the answers.
+import {
+  addressOf,
+  fromHex,
+  fundsOf,
+  hex,
+  isOpen,
+  isUnanswered,
+  listRequests,
+  payloads,
+  requestId,
+  schedules,
+  termsOf,
+  transactionOf
+} from '../kindling/index.js';
+import {askScreen, orderScreen} from './asking.js';
+import {purposeRows, purposeText, scheduleText} from './deeds.js';
+import {button, confirmation, facts, folded, h, open, p} from './dom.js';
+import {actingFor, reviewScreen} from './fields.js';
+import {day, t} from './language.js';
+import {sendOrPassOn} from './pay.js';
+import {demand} from './refusals.js';
+import {message, page} from './sharing.js';
+
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {import('./dom.js').Screen} Screen */
+/** @typedef {import('../kindling/requests.js').ProvenRequest} ProvenRequest */
+
+const STATE_WORDS = {
+  unknown: '',
+  open: t('stateOpen'),
+  overdue: t('stateOverdue'),
+  active: t('stateActive'),
+  paid: t('statePaid'),
+  declined: t('stateDeclined'),
+  withdrawn: t('stateWithdrawn'),
+  stopped: t('stateStopped')
+};
+
+/** @param {ProvenRequest} request */
+export const isAlive = ({paid, periods}) => paid < periods;
+
+/** @type {(wallet: Wallet, request: ProvenRequest) => string} */
+function stateText(wallet, request) {
+  const {state, arrears, cosigned} = request;
+  if (isUnanswered(request) && cosigned.length) {
+    return t(cosigned.includes(hex(wallet.key.publicKey)) ? 'waitsForOthers' : 'waitsForSignature');
+  }
+  if (!termsOf(request).schedule.months) return STATE_WORDS[state];
+  const word = isUnanswered(request) ? t('notAgreed') : STATE_WORDS[state];
+  return arrears ? `${word} · ${t('amountDue', {amount: wallet.amount(arrears)})}` : word;
+}
+
+/**
+ * @param {Wallet} wallet
+ * @param {ProvenRequest} request
+ * @param {Uint8Array} account from whose side it is seen
+ */
+export function requestLine(wallet, request, account) {
+  const {payer, payee, amount, purpose, schedule} = termsOf(request);
+  const title =
+    hex(payer) !== hex(account)
+      ? wallet.label(addressOf(payer))
+      : wallet.isOwn(payer)
+        ? t('toName', {name: wallet.label(payee)})
+        : t('fromTo', {from: wallet.label(addressOf(payer)), to: wallet.label(payee)});
+  const note = [purposeText(purpose), schedule.months > 0 && scheduleText(schedule)].filter(Boolean).join(' · ');
+  const show = () => open(requestScreen(wallet, request, account));
+  return h(
+    'li',
+    {},
+    h('strong', {}, title),
+    h('strong', {}, wallet.amount(amount)),
+    note && p(note),
+    button(`${stateText(wallet, request)} ›`, show, request.arrears ? 'plain bad' : 'plain')
+  );
+}
+
+/** What the accounts of this wallet should answer or have not paid, unless an answer is on its way. */
+export function waiting(/** @type {Wallet} */ wallet) {
+  const {requests = [], outbox} = wallet.stored;
+  const answered = outbox.filter(isOpen).flatMap(entry => {
+    const {body} = transactionOf(entry);
+    const answer = body.answer ?? body.cosign?.answer;
+    return answer ? [requestId(answer.request)] : [];
+  });
+  /** @param {ProvenRequest} request */
+  const needsMoney = request =>
+    request.arrears > 0 && termsOf(request).amount > fundsOf(wallet.stored.proven ?? {units: 0});
+  return requests.filter(each => !answered.includes(each.id) && (isUnanswered(each) || needsMoney(each)));
+}
+
+/** @type {(wallet: Wallet, request: ProvenRequest, account: Uint8Array) => Screen} */
+function requestScreen(wallet, request, account) {
+  const terms = termsOf(request);
+  const {payer, payee, amount, purpose, schedule} = terms;
+  const {state, paid, periods, arrears, cosigned} = request;
+  const isPayer = hex(payer) === hex(account);
+  const isOrder = schedule.months > 0;
+  const mustAnswer = isPayer && isUnanswered(request);
+  const parties = /** @type {[string, string][]} */ ([
+    [t('from'), wallet.label(addressOf(payer))],
+    [t('to'), wallet.label(payee)]
+  ]);
+  const accept = () => {
+    const funds = wallet.isOwn(payer) && !isOrder ? wallet.available : Infinity;
+    demand(amount <= funds, t('haveOnly', {amount: wallet.amount(Math.min(funds, amount))}));
+    return sendOrPassOn(wallet, payloads.answer(terms, 'accept'), account);
+  };
+  /** @type {(action: import('../kindling/payloads.js').Action, label: string, note?: string | false) => HTMLElement} */
+  const ending = (action, label, note) =>
+    button(label, () =>
+      open(
+        reviewScreen(wallet, {
+          account,
+          units: amount,
+          rows: [...parties, ...purposeRows(purpose)],
+          notes: [note && p(note)],
+          label,
+          // One of several signers cannot waive arrears.
+          action: () =>
+            sendOrPassOn(
+              wallet,
+              payloads.answer(terms, action),
+              account,
+              action === 'withdraw' && !isUnanswered(request)
+            )
+        })
+      )
+    );
+  const due = {amount: wallet.amount(arrears || amount)};
+  const remind = () => {
+    const about = purposeText(purpose) || wallet.label(payee);
+    const text = t('reminder', {...due, name: wallet.label(addressOf(payer)), about, url: page()});
+    open({title: t('remind'), content: [message(text, t('remind'))]});
+  };
+  const acceptLabel = cosigned.length
+    ? t('sign')
+    : isOrder
+      ? t('agree')
+      : t('payAmount', {amount: wallet.amount(amount)});
+  return {
+    title: isOrder ? t('order') : t('request'),
+    content: [
+      actingFor(wallet, account),
+      p(wallet.amount(amount), 'amount'),
+      facts([
+        ...parties,
+        ...purposeRows(purpose),
+        [isOrder ? t('howOften') : t('payBy'), scheduleText(schedule)],
+        [t('state'), !mustAnswer && stateText(wallet, request)],
+        [t('statePaid'), isOrder && !mustAnswer && t('someOf', {count: paid, keys: periods})],
+        [t('nextDay'), isOrder && state === 'active' && day(schedules.dateOf(schedule, paid))],
+        [t('signedBy'), cosigned.map(key => wallet.label(addressOf(fromHex(key)))).join(', ')]
+      ]),
+      mustAnswer && isOrder && arrears > 0 && p(t('dueAtOnce', due), 'bad'),
+      mustAnswer && p(t(isOrder ? 'consentOnce' : 'irreversible'), 'quiet'),
+      isPayer && !mustAnswer && arrears > 0 && p(t('collectedLater', due)),
+      mustAnswer && !cosigned.includes(hex(wallet.key.publicKey)) && confirmation(acceptLabel, accept),
+      mustAnswer && ending('decline', t('decline')),
+      !isPayer && (arrears > 0 || isUnanswered(request)) && button(t('remind'), remind, 'main'),
+      isOrder && state === 'active' && ending('stop', t('stop'), t('arrearsStay')),
+      !isPayer && isAlive(request) && ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due))
+    ]
+  };
+}
+
+/**
+ * The single requests of an account, or its standing orders.
+ * @type {(wallet: Wallet, account: Uint8Array, areOrders: boolean) => Promise<Screen>}
+ */
+export async function requestsScreen(wallet, account, areOrders) {
+  const {client} = wallet;
+  /** @param {import('../kindling/schema.js').Fields<'Request'>} terms */
+  const only = terms => terms.schedule.months > 0 === areOrders;
+  const [all] = await Promise.all([
+    listRequests(client, client.addressText(addressOf(account)), {only}),
+    wallet.loadMembers()
+  ]);
+  /** @param {ProvenRequest[]} some */
+  const list = some => h('ul', {class: 'list'}, ...some.map(request => requestLine(wallet, request, account)));
+  /** @type {(title: string, some: ProvenRequest[]) => import('./dom.js').Child[]} */
+  const section = (title, some) => (some.length ? [h('h2', {}, title), list(some)] : []);
+  const asked = all.filter(request => hex(termsOf(request).payer) !== hex(account));
+  const owed = all.filter(request => !asked.includes(request));
+  const [current, ended] = [owed.filter(isAlive), owed.filter(request => !isAlive(request))];
+  return {
+    title: t(areOrders ? 'orders' : 'requests'),
+    content: [
+      actingFor(wallet, account),
+      areOrders
+        ? button(t('newOrder'), () => open(orderScreen(wallet, account)), 'main')
+        : h(
+            'div',
+            {class: 'row'},
+            button(t('askMembers'), () => open(askScreen(wallet, account, false)), 'main'),
+            button(t('splitBill'), () => open(askScreen(wallet, account, true)))
+          ),
+      ...section(t('toPay'), current),
+      ...section(t('toReceive'), [...asked.filter(isAlive), ...asked.filter(request => !isAlive(request))]),
+      ended.length > 0 && folded(t('ended'), list(ended)),
+      !all.length && p(t('nothingYet'), 'quiet')
+    ]
+  };
+}

@@ -1,0 +1,147 @@
+// The statement of a year, drawn from the figures of a peer. Its files are saved, and never opened in this origin.
+import {payloads} from '../kindling/index.js';
+import {pause} from '../kindling/waiting.js';
+import {chart} from './chart.js';
+import {KIND_WORDS} from './deeds.js';
+import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
+import {day, hasDecimalComma, t} from './language.js';
+import {Refusal, hasCode} from './refusals.js';
+import {download} from './sharing.js';
+
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {import('./dom.js').Screen} Screen */
+/** @typedef {{address: string, name?: string}} Party */
+/** @typedef {{kind: string, category?: string, amount: number, change: number}} Sum */
+/**
+ * @typedef {object} Statement the answer of `/v1/statement`
+ * @property {string} scope
+ * @property {string} since
+ * @property {string} until
+ * @property {string} [asOf]
+ * @property {number} opening
+ * @property {number} closing
+ * @property {(Sum & {date: string, from?: Party, to?: Party, balance: number, reference?: string})[]} rows
+ * @property {Sum[]} sums
+ * @property {import('./chart.js').Month[]} months
+ * @property {{account: Party, opening: number, closing: number}[]} [members]
+ */
+
+const READING_ATTEMPTS = 30;
+const READING_PAUSE_MILLIS = 1_000;
+const FILE_MILLIS = 120_000;
+
+/** @param {Sum} sum */
+function kindText({kind, category}) {
+  const word = KIND_WORDS[/** @type {readonly string[]} */ (payloads.KINDS).indexOf(kind)];
+  return [word ?? t(kind === 'fee' ? 'fee' : 'otherEntry'), category].filter(Boolean).join(' · ');
+}
+
+/**
+ * Repeats the call while the peer still reads its blocks.
+ * @type {<T>(wallet: Wallet, call: (peer: import('../kindling/peers.js').Peer) => Promise<T>) => Promise<T>}
+ */
+async function patiently(wallet, call) {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await wallet.client.ask(call);
+    } catch (error) {
+      if (hasCode(error, 'statement-too-large')) throw new Refusal(t('statementTooLarge'));
+      if (!hasCode(error, 'indexing') || attempt === READING_ATTEMPTS) throw error;
+      await pause(READING_PAUSE_MILLIS);
+    }
+  }
+}
+
+/** @type {(head: string[], rows: (Node | string)[][]) => HTMLElement} */
+const table = (head, rows) =>
+  h(
+    'table',
+    {},
+    h('thead', {}, h('tr', {}, ...head.map(cell => h('th', {}, cell)))),
+    h('tbody', {}, ...rows.map(row => h('tr', {}, ...row.map(cell => h('td', {}, cell)))))
+  );
+
+/** @type {(wallet: Wallet, isClub: boolean) => Promise<Screen>} */
+export async function statementScreen(wallet, isClub) {
+  await wallet.loadMembers();
+  const [first, last] = [wallet.client.charter.rules.genesisTimeMillis, Date.now()].map(millis =>
+    new Date(millis).getFullYear()
+  );
+  if (first >= last) return yearScreen(wallet, isClub, last);
+  const year = choice(Array.from({length: last - first + 1}, (_, i) => [last - i, String(last - i)]));
+  const show = async () => open(await yearScreen(wallet, isClub, Number(year.value)));
+  return {title: t(isClub ? 'clubStatement' : 'statement'), content: [form(t('open'), show, field(t('year'), year))]};
+}
+
+/** @type {(wallet: Wallet, isClub: boolean, year: number) => Promise<Screen>} */
+async function yearScreen(wallet, isClub, year) {
+  const period = {since: `${year}-01-01`, zone: Intl.DateTimeFormat().resolvedOptions().timeZone};
+  const query = new URLSearchParams({...period, until: `${year}-12-31`, ...(!isClub && {account: wallet.address})});
+  /** @type {Statement} */
+  const statement = await patiently(wallet, peer => peer.json(`/v1/statement?${query}`));
+  const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = statement;
+  const club = wallet.client.charter.rules.name;
+  /** By the proven name. @param {Party | undefined} party */
+  const who = party => (party ? wallet.label(wallet.client.parseAddress(party.address)) : club);
+  /** @param {number} units */
+  const number = units => wallet.amount(units).replace(wallet.client.unit.symbol, '').trim();
+  /** A payment between members does not change what the club owes. @param {Sum} sum */
+  const change = sum => (sum.change ? `${sum.change > 0 ? '+' : ''}${number(sum.change)}` : `(${number(sum.amount)})`);
+  /** @type {(ending: string, path: string) => () => Promise<void>} */
+  const save = (ending, path) => async () =>
+    download(`${club}-${year}.${ending}`, await patiently(wallet, peer => peer.bytes(path, FILE_MILLIS)));
+  const proofPath = `/v1/statement/proof?${new URLSearchParams(period)}`;
+  const withSecret = h('div', {class: 'stack'});
+  const saveProof = () =>
+    save('proof', proofPath)().catch(error => {
+      if (!hasCode(error, 'contains-secret')) throw error;
+      fill(withSecret, p(t('proofHasSecret'), 'bad'), button(t('save'), save('proof', `${proofPath}&secret=true`)));
+    });
+  const lines = rows.map(row => {
+    const other = row.from?.address === wallet.address ? row.to : row.from;
+    const parties = isClub ? t('fromTo', {from: who(row.from), to: who(row.to)}) : who(other);
+    const note = [day(row.date), kindText(row), row.reference].filter(Boolean).join(' · ');
+    return [h('div', {}, parties, p(note, 'quiet')), change(row), number(row.balance)];
+  });
+  const balances = members.map(each => [who(each.account), number(each.opening), number(each.closing)]);
+  const parts = [
+    folded(t('bookings', {count: rows.length}), table([t('details'), t('amount'), t('balance')], lines)),
+    ...(members.length ? [folded(t('members'), table([t('name'), t('opening'), t('closing')], balances))] : [])
+  ];
+  parts[0].open = !isClub;
+  const printAll = () => {
+    parts.forEach(part => (part.open = true));
+    print();
+  };
+  return {
+    title: `${t(isClub ? 'clubStatement' : 'statement')} ${year}`,
+    content: [
+      facts([
+        [
+          t('account'),
+          scope === 'account' ? `${who({address: wallet.address})}, ${club}` : `${club}: ${t('clubOwes')}`
+        ],
+        [`${t('opening')}, ${day(since)}`, wallet.amount(opening)],
+        [asOf ? t('soFar') : `${t('closing')}, ${day(until)}`, wallet.amount(closing)]
+      ]),
+      h(
+        'div',
+        {class: 'row'},
+        button('CSV', save('csv', `/v1/statement/csv?${query}&decimal=${hasDecimalComma ? 'comma' : 'point'}`)),
+        button(t('journal'), save('journal', `/v1/statement/journal?${query}`)),
+        button(t('print'), printAll),
+        isClub && wallet.isAdmin && button(t('auditorProof'), saveProof)
+      ),
+      withSecret,
+      chart(months, t('chart'), units => wallet.amount(units)),
+      p(t('chart'), 'quiet'),
+      table(
+        [t('kind'), t('amount')],
+        sums.map(sum => [kindText(sum), change(sum)])
+      ),
+      ...parts,
+      p(t(isClub ? 'clubStatementHow' : 'reported'), 'quiet'),
+      isClub && folded(t('fingerprint'), p(wallet.fingerprint, 'code'))
+    ]
+  };
+}

@@ -1,0 +1,132 @@
+// Who signs for the treasury: the handover to the next treasurer, and several signatures.
+import {present} from '../kindling/codec.js';
+import {ROLES, addressOf, fromHex, hex, keysOf} from '../kindling/index.js';
+import {decision, decisionScreen} from './decisions.js';
+import {button, choice, field, fill, form, h, open, p, restart} from './dom.js';
+import {actingFor, memberPart, membersPart, nameOf, people, reviewScreen} from './fields.js';
+import {t} from './language.js';
+import {goHome} from './navigation.js';
+import {sendOrPassOn} from './pay.js';
+import {demand, sentence} from './refusals.js';
+
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {import('./dom.js').Screen} Screen */
+/** @typedef {import('../kindling/members.js').Member} Member */
+
+const SIGNERS_MAX = 16;
+
+/** The proven key with which a member signs now; its first one may be lost. */
+async function presentKey(/** @type {Wallet} */ wallet, /** @type {Member} */ member) {
+  const {keys} = (await keysOf(wallet.client, fromHex(member.key))).signers;
+  demand(keys.length === 1, t('noSingleKey', {name: nameOf(wallet, member)}));
+  return hex(keys[0]);
+}
+
+/** @type {(keys: string[], needed: number, recoveryMillis: number) => import('../kindling/payloads.js').Payload} */
+const newKeys = (keys, needed, recoveryMillis) => ({
+  setKeys: {signers: {needed, keys: [...keys].sort().map(fromHex)}, recoveryMillis}
+});
+
+/** @type {(wallet: Wallet, keys: string[]) => string} */
+const names = (wallet, keys) => keys.map(key => wallet.label(addressOf(fromHex(key)))).join(', ');
+
+/** @type {(wallet: Wallet) => Screen} */
+export function signersScreen(wallet) {
+  const account = present(wallet.treasury);
+  const {signers, needed} = present(wallet.stored.books?.control);
+  const who = membersPart(wallet, t('whoSigns'), people(wallet), member => signers.includes(member.key));
+  const count = choice([1, 2, 3].map(each => [each, String(each)]));
+  count.value = String(Math.max(2, Math.min(needed, 3)));
+  const review = async () => {
+    const [chosen, wanted] = [who.read(), Number(count.value)];
+    demand(chosen.length <= SIGNERS_MAX, t('signersRange', {count: wanted}));
+    const keys = [...new Set(await Promise.all(chosen.map(member => presentKey(wallet, member))))];
+    demand(keys.length >= wanted, t('signersRange', {count: wanted}));
+    const payload = newKeys(keys, wanted, (await keysOf(wallet.client, account)).recoveryMillis);
+    open(
+      reviewScreen(wallet, {
+        account,
+        rows: [
+          [t('whoSigns'), t('someOf', {count: wanted, keys: chosen.map(member => nameOf(wallet, member)).join(', ')})],
+          [
+            t('noLongerSigns'),
+            names(
+              wallet,
+              signers.filter(key => !keys.includes(key))
+            )
+          ]
+        ],
+        label: t('save'),
+        action: () => sendOrPassOn(wallet, payload, account)
+      })
+    );
+  };
+  return {
+    title: t('signatures'),
+    content: [
+      actingFor(wallet, account),
+      p(t('signaturesHow', {count: needed, names: names(wallet, signers)})),
+      form(t('review'), review, field(t('howManySign'), count), ...who.content)
+    ]
+  };
+}
+
+/** @type {(wallet: Wallet) => Screen} */
+export function handOverScreen(wallet) {
+  const account = present(wallet.treasury);
+  const own = hex(wallet.key.publicKey);
+  const next = memberPart(
+    wallet,
+    t('successor'),
+    people(wallet).filter(member => member.key !== hex(wallet.account))
+  );
+  const review = async () => {
+    const member = next.read();
+    const key = await presentKey(wallet, member);
+    const {signers, recoveryMillis} = await keysOf(wallet.client, account);
+    const keys = [...new Set([...signers.keys.map(hex).filter(each => each !== own), key])];
+    demand(keys.length >= signers.needed, t('signsAlready', {name: nameOf(wallet, member)}));
+    const promotion =
+      wallet.isAdmin && !isAdmin(wallet, key) && (await decision(wallet, {member: fromHex(key), role: ROLES.admin}));
+    const isPromoted = promotion && promotion.missing <= 0;
+    const action = async () => {
+      if (isPromoted) await wallet.send({memberChange: promotion.change}, wallet.key.publicKey);
+      await sendOrPassOn(wallet, newKeys(keys, signers.needed, recoveryMillis), account);
+      if (signers.needed === 1) restart(progressScreen(wallet, nameOf(wallet, member), key));
+    };
+    open(
+      reviewScreen(wallet, {
+        account,
+        rows: [
+          [t('successor'), nameOf(wallet, member)],
+          [t('whoSigns'), t('someOf', {count: signers.needed, keys: names(wallet, keys)})],
+          [t('role'), isPromoted && t('roleAdmin')]
+        ],
+        notes: [p(t('handOverWarning'), 'bad'), !isPromoted && !isAdmin(wallet, key) && p(t('promoteLater'))],
+        label: t('handOver'),
+        action
+      })
+    );
+  };
+  return {title: t('handOver'), content: [p(t('handOverHow')), form(t('review'), review, ...next.content)]};
+}
+
+/** @type {(wallet: Wallet, key: string) => boolean} */
+const isAdmin = (wallet, key) => wallet.members.some(member => member.key === key && member.role === ROLES.admin);
+
+/** @type {(wallet: Wallet, name: string, key: string) => Screen} */
+function progressScreen(wallet, name, key) {
+  const state = h('p', {role: 'status'});
+  const resign = button(t('resign'), async () =>
+    open(await decisionScreen(wallet, {member: wallet.key.publicKey, role: ROLES.member}))
+  );
+  const onChange = () => {
+    const isDone = wallet.stored.books?.control?.signers.includes(key);
+    const failed = wallet.stored.outbox.some(entry => entry.state === 'refused' && !entry.isHidden && !entry.isVoid);
+    const pending = wallet.failure ? sentence(wallet.failure) : t(failed ? 'refused' : 'confirming');
+    fill(state, isDone ? t('handedOver', {name}) : pending);
+    state.className = isDone ? 'good' : 'quiet';
+    resign.hidden = !isDone || !wallet.isAdmin || !isAdmin(wallet, key);
+  };
+  return {title: t('handOver'), onChange, content: [state, button(t('done'), goHome, 'main'), resign]};
+}

@@ -1,0 +1,154 @@
+// The club's account: what it owes, bookings and dues.
+import {present} from '../kindling/codec.js';
+import {fromHex, hex, isUnanswered, listRequests, payloads, termsOf} from '../kindling/index.js';
+import {newDuesScreen} from './asking.js';
+import {KIND_WORDS, purposeRows} from './deeds.js';
+import {button, fill, folded, form, h, open, p} from './dom.js';
+import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
+import {t, typedAmount} from './language.js';
+import {repetition, sendOrPassOn} from './pay.js';
+import {isAlive, requestLine, requestsScreen} from './requests.js';
+import {limitScreen, privacyScreen} from './settings.js';
+import {message, page} from './sharing.js';
+import {statementScreen} from './statement.js';
+import {handOverScreen, signersScreen} from './succession.js';
+import {treasurerScreen} from './treasurer.js';
+
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {import('./dom.js').Screen} Screen */
+/** @typedef {import('../kindling/members.js').Member} Member */
+
+const PRIVATE_ACCESS = 2;
+
+/** What people see in place of the treasury's balance. @param {Wallet} wallet */
+export function totals(wallet) {
+  const {circulating, owedToMembers, owedByMembers} = present(wallet.stored.books?.treasury);
+  const parts = {balances: wallet.amount(owedToMembers), debts: wallet.amount(owedByMembers)};
+  return {
+    heading: t(circulating < 0 ? 'membersOwe' : 'clubOwes'),
+    amount: wallet.amount(Math.abs(circulating)),
+    note: owedByMembers ? t('lessDebts', parts) : ''
+  };
+}
+
+/** @param {Wallet} wallet */
+export function totalsLines(wallet) {
+  const {heading, amount, note} = totals(wallet);
+  return h('div', {}, p(heading, 'quiet'), p(amount, 'total'), note && p(note, 'quiet'));
+}
+
+/** For its signers, and for administrators. @type {(wallet: Wallet) => Promise<Screen>} */
+export async function treasuryScreen(wallet) {
+  await wallet.loadMembers();
+  const treasury = present(wallet.treasury);
+  const card = h('section', {class: 'card club'});
+  const {signsForTreasury: signs, isAdmin} = wallet;
+  /** @type {(label: string, screen: () => Screen | Promise<Screen>, style?: string) => HTMLElement} */
+  const to = (label, screen, style) => button(label, async () => open(await screen()), style);
+  const isPrivate = wallet.client.charter.rules.membership?.access === PRIVATE_ACCESS;
+  return {
+    title: t('treasury'),
+    onChange: () => fill(card, totalsLines(wallet)),
+    content: [
+      card,
+      signs
+        ? h(
+            'div',
+            {class: 'row'},
+            to(t('kindDeposit'), () => bookingScreen(wallet, 'deposit'), 'main'),
+            to(t('kindExpense'), () => bookingScreen(wallet, 'expense')),
+            to(t('kindDues'), () => duesScreen(wallet))
+          )
+        : p(t('onlySigners'), 'quiet'),
+      to(t('members'), () => treasurerScreen(wallet)),
+      to(t('clubStatement'), () => statementScreen(wallet, true)),
+      signs && to(t('requests'), () => requestsScreen(wallet, treasury, false)),
+      signs && to(t('kindCorrection'), () => bookingScreen(wallet, 'correction')),
+      h('h2', {}, t('settings')),
+      isAdmin && to(t('creditLimit'), () => limitScreen(wallet)),
+      isAdmin && isPrivate && to(t('privateDebts'), () => privacyScreen(wallet)),
+      signs && to(t('signatures'), () => signersScreen(wallet)),
+      signs && to(t('handOver'), () => handOverScreen(wallet))
+    ]
+  };
+}
+
+/**
+ * @param {Wallet} wallet
+ * @param {'deposit' | 'expense' | 'write-off' | 'correction'} kind
+ * @param {Member} [member] otherwise the form asks for one
+ * @returns {Screen}
+ */
+export function bookingScreen(wallet, kind, member) {
+  const account = present(wallet.treasury);
+  const all = wallet.stored.members.filter(each => !each.isMachine && !each.isTreasury);
+  const who = memberPart(wallet, t('member'), member ? [member] : all);
+  const debt = kind === 'write-off' && member?.debt;
+  const amount = amountPart(wallet, t('amount'), debt ? typedAmount(wallet.client.unit, debt) : '');
+  const why = purposePart(wallet, [kind]);
+  const review = () => {
+    const payment = {to: wallet.client.parseAddress(who.read().address), amount: amount.read()};
+    const purpose = why.read();
+    const warning = repetition(wallet, account, {...payment, reference: purpose.reference}, false);
+    open(
+      reviewScreen(wallet, {
+        account,
+        units: payment.amount,
+        rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose)],
+        notes: [warning && p(warning, 'bad')],
+        label: t('book'),
+        action: () => sendOrPassOn(wallet, payloads.booking([payment], purpose), account)
+      })
+    );
+  };
+  /** @type {Record<typeof kind, import('./language.js').TextName>} */
+  const hints = {deposit: 'depositHow', expense: 'expenseHow', 'write-off': 'writeOffHow', correction: 'correctionHow'};
+  return {
+    title: KIND_WORDS[payloads.KINDS.indexOf(kind)],
+    content: [
+      actingFor(wallet, account),
+      p(t(hints[kind])),
+      form(t('review'), review, ...who.content, ...amount.content, ...why.content)
+    ]
+  };
+}
+
+/** @type {(wallet: Wallet) => Promise<Screen>} */
+async function duesScreen(wallet) {
+  const {key, address} = present(wallet.stored.books?.treasury);
+  const treasury = fromHex(key);
+  const all = await listRequests(wallet.client, address, {
+    only: ({purpose, schedule}) => payloads.KINDS[purpose.kind] === 'dues' && schedule.months > 0
+  });
+  const payers = all.map(request => hex(termsOf(request).payer));
+  const order = wallet.stored.members.map(member => member.key);
+  // All that can still be paid, and otherwise the newest of each member.
+  const shown = all
+    .filter((request, i) => isAlive(request) || payers.indexOf(payers[i]) === i)
+    .sort((a, b) => order.indexOf(payers[all.indexOf(a)]) - order.indexOf(payers[all.indexOf(b)]));
+  const late = shown.filter(request => request.arrears || isUnanswered(request) || request.state === 'declined');
+  const others = shown.filter(request => !late.includes(request));
+  const paying = payers.filter((_, i) => isAlive(all[i]) && all[i].state !== 'stopped');
+  const arrears = wallet.amount(late.reduce((sum, request) => sum + request.arrears, 0));
+  /** @param {typeof all} some */
+  const list = some => h('ul', {class: 'list'}, ...some.map(request => requestLine(wallet, request, treasury)));
+  const text = t('reminderToAll', {name: wallet.client.charter.rules.name, url: page()});
+  const remind = () => open({title: t('remind'), content: [message(text, t('remind'))]});
+  return {
+    title: t('kindDues'),
+    content: [
+      all.length
+        ? h(
+            'div',
+            {class: 'card'},
+            p(t('notPaid', {count: late.length, all: shown.length}), 'quiet'),
+            p(arrears, 'amount')
+          )
+        : p(t('duesHow')),
+      late.length > 0 && list(late),
+      late.length > 0 && button(t('remind'), remind, 'main'),
+      others.length > 0 && folded(t('nothingDue', {count: others.length}), list(others)),
+      button(t('newDues'), () => open(newDuesScreen(wallet, treasury, paying)), all.length ? '' : 'main')
+    ]
+  };
+}

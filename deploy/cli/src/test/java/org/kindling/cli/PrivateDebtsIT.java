@@ -40,6 +40,7 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.light.VerifiedBooks;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -57,6 +58,7 @@ import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Signers;
@@ -97,8 +99,9 @@ final class PrivateDebtsIT {
     private WalletUrl url;
     private WalletLink link;
 
-    private record Reply(int status, byte[] bytes) {
+    private record Reply(int status, Bytes body) {
         String text() {
+            byte[] bytes = body.toArray();
             // CSV for spreadsheets begins with a byte order mark.
             return new String(
                     bytes,
@@ -190,6 +193,15 @@ final class PrivateDebtsIT {
     }
 
     private void earlierReleasesGetOnlyWhatTheyCanDecode(String phone) throws Exception {
+        assertThat(operator.network().versionOfRules()).isGreaterThan(RuleSet.SECOND_VERSION);
+        assertThat(proof(PeerRoutes.PROOF.at(), phone)
+                        .charter()
+                        .orElseThrow()
+                        .rules()
+                        .firstRules()
+                        .version())
+                .as("the version in the charter")
+                .isEqualTo(RuleSet.SECOND_VERSION);
         assertThat(proof(PeerRoutes.PROOF.at().with("transactions", hex(foreign)), phone)
                         .transactions())
                 .extracting(proven -> PayloadKind.of(proven.body().payload()))
@@ -493,7 +505,7 @@ final class PrivateDebtsIT {
             HttpResponse<byte[]> response = http.sendAsync(
                             request(target, token), HttpResponse.BodyHandlers.ofByteArray())
                     .join();
-            reply.set(new Reply(response.statusCode(), response.body()));
+            reply.set(new Reply(response.statusCode(), Bytes.wrap(response.body())));
             return response.statusCode() != 429 && response.statusCode() != 503;
         });
         return reply.get();
@@ -509,7 +521,7 @@ final class PrivateDebtsIT {
     private LedgerProof proof(ApiRoute.Target<?, ?> target, String token) throws Exception {
         Reply reply = ask(target, token);
         assertThat(reply.status()).as("%s: %s", target.uri(), reply.text()).isEqualTo(200);
-        return ProofCodec.decode(reply.bytes());
+        return ProofCodec.decode(reply.body().toArray());
     }
 
     private Stream<String> stream(ApiRoute.Target<?, ?> target, String token) throws IOException {

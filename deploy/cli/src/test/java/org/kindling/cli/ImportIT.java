@@ -125,8 +125,8 @@ final class ImportIT {
                 me$ import payments ~/pay.csv ~/anna.wallet --skip 72 --yes
                 err: sent 48 of 70 … 70 booked
                 me$ import payments ~/pay.csv ~/anna.wallet --skip 72 --yes
-                err: 70 booked before … --batch
-                me$ import payments ~/pay.csv ~/anna.wallet --skip 72 --batch February --dry-run
+                err: 70 booked before … --round
+                me$ import payments ~/pay.csv ~/anna.wallet --skip 72 --round February --dry-run
                 out: got the same amount on
                 err: 70 new
                 me$ import payments ~/much.csv ~/ben.wallet --yes

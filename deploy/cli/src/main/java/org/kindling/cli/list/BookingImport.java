@@ -142,10 +142,7 @@ final class BookingImport {
     /** Reports what the ledger has, and not what was sent: a transaction may have been dropped. */
     private void finish(List<BookingRow> rows) {
         List<BookingRow> after = new ArrayList<>();
-        List<BookingRow> known = sent.isEmpty() && rows.stream().noneMatch(row -> row.state() == RowState.NEW)
-                ? rows
-                : ledger.compared(rows);
-        for (BookingRow row : known) {
+        for (BookingRow row : ledger.compared(rows)) {
             boolean isBooked = row.state() == RowState.BOOKED_BEFORE && sent.containsKey(row.line());
             after.add(isBooked ? row.as(RowState.BOOKED, "") : row);
         }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling import payments refunds.csv club/founder.wallet --kind expense --data me",
-            "  kindling import payments trainers.csv club/founder.wallet --batch 2027-02 --yes --data me"
+            "  kindling import payments trainers.csv club/founder.wallet --round 2027-02 --yes --data me"
         })
 final class ImportPaymentsCommand implements Runnable {
     @Mixin
@@ -57,12 +57,12 @@ final class ImportPaymentsCommand implements Runnable {
     private @Nullable String account;
 
     @Option(
-            names = "--batch",
+            names = "--round",
             paramLabel = "NAME",
             converter = LedgerText.class,
             description = "Name of this run of a list that is paid again and again, such as 2027-02. A row is paid"
                     + " once under each name.")
-    private String batch = "";
+    private String round = "";
 
     @Option(
             names = "--kind",
@@ -97,7 +97,7 @@ final class ImportPaymentsCommand implements Runnable {
                 account == null ? key.publicKey() : words.accounts().key(account));
         BookingImport bookings = new BookingImport(list, dispatch, club, actor);
         PaymentList.Terms terms =
-                new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), batch, dates.order());
+                new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), round, dates.order());
         Payers names = Payers.of(club);
         List<BookingRow> rows =
                 bookings.compared(PaymentList.read(table, terms, text -> recipient(text, names, words))).stream()
@@ -155,10 +155,10 @@ final class ImportPaymentsCommand implements Runnable {
         List<String> advice = new ArrayList<>();
         if (rows.stream().anyMatch(row -> row.state() == RowState.BOOKED_BEFORE)) {
             advice.add("rows that were booked before are not paid again; if they are due once more, as in the next"
-                    + " month, give that run " + (batch.isEmpty() ? "a" : "another") + " name with --batch NAME");
+                    + " month, give that run " + (round.isEmpty() ? "a" : "another") + " name with --round NAME");
         }
-        if (!batch.isEmpty() && rows.stream().anyMatch(row -> row.state() == RowState.NEW)) {
-            advice.add("the new rows are paid as batch '" + batch + "', also if they were paid under another name");
+        if (!round.isEmpty() && rows.stream().anyMatch(row -> row.state() == RowState.NEW)) {
+            advice.add("the new rows are paid as round '" + round + "', also if they were paid under another name");
         }
         return advice;
     }

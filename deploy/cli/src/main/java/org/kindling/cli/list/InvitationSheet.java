@@ -29,7 +29,37 @@ final class InvitationSheet {
     /** The white border that readers need, in modules (ISO/IEC 18004). */
     private static final int QUIET_ZONE = 4;
 
-    private static final String PAGE = START + """
+    /** @param text a wallet link or a capsule */
+    record Card(String name, String text, Optional<Instant> expiry) {}
+
+    private InvitationSheet() {}
+
+    static void requireReplaceable(Path file) {
+        byte[] start = START.getBytes(StandardCharsets.US_ASCII);
+        if (Files.isRegularFile(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                if (Arrays.equals(in.readNBytes(start.length), start)) {
+                    return;
+                }
+            } catch (IOException e) {
+                throw failure(file, e);
+            }
+        }
+        NewFile.requireAbsent(file);
+    }
+
+    /** Only its owner can read the file. */
+    static void write(Path file, String club, List<Card> cards) {
+        String sections = cards.stream().map(card -> section(club, card)).collect(Collectors.joining());
+        try {
+            Draft.rewrite(file, page(club, sections).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    private static String page(String club, String sections) {
+        return START + String.format(Locale.ROOT, """
 
         <html lang="en">
         <meta charset="utf-8">
@@ -56,37 +86,7 @@ final class InvitationSheet {
         <main>
         %2$s</main>
         </html>
-        """;
-
-    /** @param text a wallet link or a capsule */
-    record Card(String name, String text, Optional<Instant> expiry) {}
-
-    private InvitationSheet() {}
-
-    static void requireReplaceable(Path file) {
-        byte[] start = START.getBytes(StandardCharsets.US_ASCII);
-        if (Files.isRegularFile(file)) {
-            try (InputStream in = Files.newInputStream(file)) {
-                if (Arrays.equals(in.readNBytes(start.length), start)) {
-                    return;
-                }
-            } catch (IOException e) {
-                throw failure(file, e);
-            }
-        }
-        NewFile.requireAbsent(file);
-    }
-
-    /** Only its owner can read the file. */
-    static void write(Path file, String club, List<Card> cards) {
-        String sections = cards.stream().map(card -> section(club, card)).collect(Collectors.joining());
-        try {
-            Draft.rewrite(
-                    file,
-                    String.format(Locale.ROOT, PAGE, escaped(club), sections).getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw failure(file, e);
-        }
+        """, escaped(club), sections);
     }
 
     private static CommandFailed failure(Path file, IOException cause) {

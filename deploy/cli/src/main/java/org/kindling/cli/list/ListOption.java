@@ -1,6 +1,7 @@
 package org.kindling.cli.list;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -63,7 +64,7 @@ final class ListOption {
         try {
             table = Table.read(TextFile.bytes(file, Table.BYTES_MAX), layout, chosen);
         } catch (IOException e) {
-            throw unreadable(FileFailure.reason(e), e);
+            throw unreadable(e instanceof NoSuchFileException ? "it does not exist" : FileFailure.reason(e), e);
         } catch (IllegalArgumentException e) {
             throw unreadable(String.valueOf(e.getMessage()), e);
         }

@@ -47,8 +47,11 @@ final class Payers {
     }
 
     Payers(List<Member> members) {
+        // Banks write O'Neil as O NEIL or as ONEIL.
         this.candidates = members.stream()
-                .map(member -> new Candidate(member, Word.in(member.name())))
+                .flatMap(member -> Stream.of(member.name(), member.name().replaceAll("['’]", ""))
+                        .map(name -> new Candidate(member, Word.in(name))))
+                .distinct()
                 .toList();
     }
 
@@ -70,6 +73,7 @@ final class Payers {
         List<Word> words = Word.in(name);
         return such(each -> isPart(each.words(), words) && isPart(words, each.words())).stream()
                 .map(Candidate::member)
+                .distinct()
                 .toList();
     }
 
@@ -83,7 +87,7 @@ final class Payers {
         String joined = text.replace(" ", "").toLowerCase(Locale.ROOT);
         List<Candidate> addressed = such(each -> joined.contains(each.member().address()));
         if (!addressed.isEmpty()) {
-            return addressed.stream().map(Candidate::member).toList();
+            return addressed.stream().map(Candidate::member).distinct().toList();
         }
         List<Word> ofPayer = Word.in(payer);
         List<Word> ofText = Word.in(text);

@@ -34,9 +34,9 @@ final class PaymentList {
     /**
      * @param prefix of addresses
      * @param standard for cells that are empty
-     * @param batch tells this run from earlier ones of the same list; may be empty
+     * @param round tells this run from earlier ones of the same list; may be empty
      */
-    record Terms(Unit unit, String prefix, Purpose standard, String batch, Optional<DateColumn.Order> order) {}
+    record Terms(Unit unit, String prefix, Purpose standard, String round, Optional<DateColumn.Order> order) {}
 
     private PaymentList(Table table, Terms terms) {
         this.table = table;
@@ -90,7 +90,7 @@ final class PaymentList {
         // Kind and category are no part of it, so that correcting them pays nothing again.
         Hash mark = marks.next(
                 "payment",
-                Words.plain(terms.batch()),
+                Words.plain(terms.round()),
                 date.isEmpty() ? "" : dates.date(date).toString(),
                 to.bytes().hex(),
                 Long.toString(units),

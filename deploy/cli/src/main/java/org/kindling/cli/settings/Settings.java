@@ -75,7 +75,7 @@ public final class Settings implements IDefaultValueProvider {
             "--yes",
             "--skip",
             "--assign",
-            "--batch",
+            "--round",
             "--column",
             "--operator",
             "--without",

@@ -21,10 +21,10 @@ final class Lists {
         return MemberList.read(Table.read(file, MemberList.LAYOUT, Map.of()), line -> false);
     }
 
-    static List<BookingRow> payments(byte[] file, String batch, Map<Column, String> columns) {
+    static List<BookingRow> payments(byte[] file, String round, Map<Column, String> columns) {
         return PaymentList.read(
                 Table.read(file, PaymentList.LAYOUT, columns),
-                new PaymentList.Terms(EUROS, "kd", Purpose.NONE, batch, Optional.empty()),
+                new PaymentList.Terms(EUROS, "kd", Purpose.NONE, round, Optional.empty()),
                 name -> new Address(Hash.sha256(utf8(name)).bytes().slice(0, Address.SIZE)));
     }
 

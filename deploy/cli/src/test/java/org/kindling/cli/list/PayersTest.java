@@ -9,8 +9,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class PayersTest {
-    private static final List<String> NAMES =
-            List.of("Anna Müller", "Anna Müller-Lang", "Ben Müller", "Jan", "Cleo", "Cleo B.", "José Strauß", "Dora");
+    private static final List<String> NAMES = List.of(
+            "Anna Müller",
+            "Anna Müller-Lang",
+            "Ben Müller",
+            "Jan",
+            "Cleo",
+            "Cleo B.",
+            "José Strauß",
+            "Dora",
+            "Eli O'Neil");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -19,6 +27,7 @@ final class PayersTest {
         ANNA MUELLER-LANG    | ''                           | Anna Müller-Lang
         ''                   | VIR SEPA STRAUSS JOSE COTIS  | José Strauß
         Eva Fremd            | dues for Ben Müller          | Ben Müller
+        ONEIL ELI            | ''                           | Eli O'Neil
         Jan Berg             | ''                           | Jan
         Dora Berg            | ''                           | Dora
         Cleo                 | ''                           | Cleo

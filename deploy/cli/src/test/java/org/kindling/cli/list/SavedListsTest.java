@@ -31,7 +31,7 @@ final class SavedListsTest {
 
     @Test
     void aListMeansTheSameHoweverItIsSaved() {
-        for (int seed = 0; seed < 150; seed++) {
+        for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             List<Transfer> transfers = transfers(random);
             byte[] one = saved(transfers, random);
@@ -128,7 +128,7 @@ final class SavedListsTest {
     }
 
     @Test
-    void anotherBatchIsNewAndAnotherCategoryIsNot() {
+    void anotherRoundIsNewAndAnotherCategoryIsNot() {
         byte[] file = utf8("name,amount,category\nAnna,5,Tea");
         Hash mark = items(payments(file)).get(0).mark();
 

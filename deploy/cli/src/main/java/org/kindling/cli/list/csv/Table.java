@@ -111,7 +111,7 @@ public final class Table {
                 }
             }
         }
-        return readings;
+        return List.copyOf(readings);
     }
 
     private static int commonestSeparator(String text) {

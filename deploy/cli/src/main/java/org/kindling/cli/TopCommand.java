@@ -5,6 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.kindling.cli.bench.BenchCommand;
+import org.kindling.cli.books.CreditCommand;
+import org.kindling.cli.books.TreasuryCommand;
+import org.kindling.cli.books.request.DuesCommand;
+import org.kindling.cli.books.request.OrderCommand;
+import org.kindling.cli.books.request.RequestCommand;
 import org.kindling.cli.confirm.ConfirmCommand;
 import org.kindling.cli.host.HostCommand;
 import org.kindling.cli.install.ManPagesCommand;
@@ -51,6 +56,11 @@ enum TopCommand {
     STOP,
     NETWORK,
     WALLET,
+    TREASURY,
+    CREDIT,
+    REQUEST,
+    ORDER,
+    DUES,
     STATUS,
     DOCTOR,
     CONFIRM,
@@ -84,6 +94,7 @@ enum TopCommand {
         RUN("Run a network"),
         MEMBERS("Invite and manage members"),
         PAY("Pay and look up"),
+        BOOKS("Keep a club's books"),
         PROVE("Prove to others"),
         CHECK("Check a running peer"),
         MEASURE("Simulate and measure"),
@@ -133,6 +144,11 @@ enum TopCommand {
             case STOP -> StopCommand.class;
             case NETWORK -> NetworkCommand.class;
             case WALLET -> WalletCommand.class;
+            case TREASURY -> TreasuryCommand.class;
+            case CREDIT -> CreditCommand.class;
+            case REQUEST -> RequestCommand.class;
+            case ORDER -> OrderCommand.class;
+            case DUES -> DuesCommand.class;
             case STATUS -> StatusCommand.class;
             case DOCTOR -> DoctorCommand.class;
             case CONFIRM -> ConfirmCommand.class;
@@ -173,8 +189,9 @@ enum TopCommand {
         return switch (this) {
             case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER, MOVE -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
-            case IMPORT -> true;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES -> true;
             case INIT, JOIN -> false;
+            case IMPORT -> true;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
         };
     }
@@ -190,10 +207,11 @@ enum TopCommand {
             case DEMO, UP, SHOW -> Task.TRY;
             case INIT, JOIN, MOVE -> Task.START;
             case NETWORK, PEER, TRACKER, HOST, STOP, BACKUP -> Task.RUN;
-            case CAPSULE, INVITE, MEMBER, IMPORT -> Task.MEMBERS;
+            case CAPSULE, INVITE, MEMBER -> Task.MEMBERS;
             case WALLET, TX, BLOCK, WATCH -> Task.PAY;
             case PROVE, VERIFY -> Task.PROVE;
             case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT -> Task.BOOKS;
             case COMPARE, LAB, BENCH -> Task.MEASURE;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> Task.HELP;
         };

@@ -30,6 +30,9 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 final class CommandsFitTogetherIT {
     private static final String ADMIN = " --admin-key ~/club/founder.wallet";
+    private static final String TREASURY = "~/club/founder.wallet";
+    private static final String GUEST = "~/guest.wallet";
+    private static final String PERIODS = " --every year --first 2990-01-01 --last 2990-12-31";
     private static final String SPARE = " ~/club/admin-2.wallet";
 
     /** By command and argument; {@code %s} is the account. */
@@ -51,6 +54,25 @@ final class CommandsFitTogetherIT {
             Map.entry("member promote MEMBER", "%s --role admin --dry-run --json" + ADMIN),
             Map.entry("member revoke MEMBER", "%s --dry-run --json" + ADMIN),
             Map.entry("member rename MEMBER", "%s %s --json" + ADMIN),
+            Map.entry("treasury deposit --to", TREASURY + " --to %s=1"),
+            Map.entry("treasury expense --to", TREASURY + " --to %s=1"),
+            Map.entry("treasury write-off ACCOUNT", TREASURY + " %s"),
+            Map.entry("treasury signers ACCOUNT", TREASURY + " %s --dry-run"),
+            Map.entry("treasury handover --to", TREASURY + " --to %s --dry-run"),
+            Map.entry("treasury adopt ACCOUNT", "%s"),
+            Map.entry("credit set ACCOUNT", "0 %s" + ADMIN),
+            Map.entry("request new ACCOUNT", TREASURY + " 1 %s"),
+            Map.entry("request new --account", GUEST + " 1 treasury --account %s"),
+            Map.entry("request split ACCOUNT", TREASURY + " 1 %s"),
+            Map.entry("request split --account", GUEST + " 1 treasury --account %s"),
+            Map.entry("request list ACCOUNT", "%s"),
+            Map.entry("order new --to", TREASURY + " --to %s=1" + PERIODS),
+            Map.entry("order new --account", GUEST + " --to treasury=1 --account %s" + PERIODS),
+            Map.entry("order list ACCOUNT", "%s"),
+            Map.entry("dues set ACCOUNT", TREASURY + " 1 %s" + PERIODS),
+            Map.entry("dues remind ACCOUNT", "%s"),
+            Map.entry("dues end ACCOUNT", TREASURY + " %s --category None"),
+            Map.entry("wallet pay-back --account", GUEST + " " + "0".repeat(64) + " --account %s"),
             Map.entry("network recover --exclude", "--exclude %s"));
 
     /** Arguments that cannot take all forms. */
@@ -68,6 +90,9 @@ final class CommandsFitTogetherIT {
     /** Their refusal names no account. */
     private static final Set<String> REFUSED_ALIKE = Set.of("network recover --exclude");
 
+    /** These answer with the name of the account. */
+    private static final Pattern NAMING = Pattern.compile("treasury|credit|request|order|dues|wallet pay-back");
+
     private static final Pattern ABOUT_ACCOUNT = Pattern.compile("\\b(ACCOUNT|MEMBER|KEY|ADDRESS(?!\\|CIDR))\\b");
 
     /** Lines that can be repeated; some are refused by the peer's answers. */
@@ -76,7 +101,13 @@ final class CommandsFitTogetherIT {
             Map.entry("capsule", ""),
             Map.entry("confirm date", "2001-01-01"),
             Map.entry("confirm first-start", ""),
+            Map.entry("credit list", ""),
+            Map.entry("credit set", "0" + ADMIN),
             Map.entry("doctor", ""),
+            Map.entry("dues end", TREASURY + " Ben --category None"),
+            Map.entry("dues list", ""),
+            Map.entry("dues remind", ""),
+            Map.entry("dues set", TREASURY + " 1 Ben" + PERIODS),
             Map.entry("import deposits", "~/list.csv ~/club/founder.wallet --dry-run"),
             Map.entry("import members", "~/list.csv --computers --dry-run" + ADMIN),
             Map.entry("import payments", "~/list.csv ~/club/founder.wallet --dry-run"),
@@ -93,6 +124,10 @@ final class CommandsFitTogetherIT {
             Map.entry("move", "127.0.0.1:1 --admin-key ~/guest.wallet"),
             Map.entry("network recover", ""),
             Map.entry("network upgrade", "--idle 2h --dry-run" + ADMIN),
+            Map.entry("network set", ""),
+            Map.entry("order list", ""),
+            Map.entry("order new", TREASURY + " --to Ben=1" + PERIODS),
+            Map.entry("order stop", TREASURY + " 00000000"),
             Map.entry("peers", ""),
             Map.entry("peers add", "127.0.0.1:1"),
             Map.entry("peers ban", "192.0.2.9"),
@@ -102,7 +137,20 @@ final class CommandsFitTogetherIT {
             Map.entry("peers remove", "127.0.0.1:2"),
             Map.entry("peers unban", "192.0.2.8"),
             Map.entry("prove", "~/invitation.txt --proof ~/never.proof"),
+            Map.entry("request decline", TREASURY + " 00000000"),
+            Map.entry("request list", ""),
+            Map.entry("request new", TREASURY + " 1 Ben"),
+            Map.entry("request pay", TREASURY + " 00000000"),
+            Map.entry("request split", TREASURY + " 1 Ben"),
+            Map.entry("request withdraw", TREASURY + " 00000000"),
             Map.entry("status", ""),
+            Map.entry("treasury", ""),
+            Map.entry("treasury adopt", TREASURY),
+            Map.entry("treasury deposit", TREASURY + " --to Ben=1"),
+            Map.entry("treasury expense", TREASURY + " --to Ben=1"),
+            Map.entry("treasury handover", TREASURY + " --to Ben --dry-run"),
+            Map.entry("treasury signers", TREASURY + " Ben --dry-run"),
+            Map.entry("treasury write-off", TREASURY + " Ben"),
             Map.entry("tx", "~/invitation.txt"),
             Map.entry("wallet balance", "Ben"),
             Map.entry("wallet cancel", "~/ben.wallet " + "0".repeat(64)),
@@ -112,6 +160,7 @@ final class CommandsFitTogetherIT {
             Map.entry("wallet keys", "Ben"),
             Map.entry("wallet link", ""),
             Map.entry("wallet object", "~/ben.wallet"),
+            Map.entry("wallet pay-back", "~/ben.wallet " + "0".repeat(64)),
             Map.entry("wallet send", "~/club/founder.wallet --to Ben=1 --wait final"),
             Map.entry("wallet set-keys", SPARE + " --recovery 7d --wait final"),
             Map.entry("wallet stake", "~/ben.wallet 1"),
@@ -205,7 +254,10 @@ final class CommandsFitTogetherIT {
                             .as("%s as %s", argument, way)
                             .containsAnyOf(
                                     account.path("address").asText(),
-                                    account.path("key").asText());
+                                    account.path("key").asText(),
+                                    NAMING.matcher(argument).lookingAt()
+                                            ? account.equals(ben) ? "Ben" : "Cleo"
+                                            : account.path("key").asText());
                 }
             });
             softly.assertThat(run(line.formatted("Zacharias", "Zach")).err())

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.link.CapsuleAnswer;
@@ -20,10 +21,13 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.SpecFile;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -57,13 +61,37 @@ public final class AdminOption {
     private PassphraseOption passphrase;
 
     private final List<KeyPair> keys = new ArrayList<>();
+    private Function<Path, KeyPair> reader = file -> passphrase.readAny(file);
+
+    /** For a command that has other options for the keys. */
+    static AdminOption of(List<Path> files, Function<Path, KeyPair> reader) {
+        AdminOption option = new AdminOption();
+        option.files = files;
+        option.reader = reader;
+        return option;
+    }
+
+    /** The first of the wallets here that signs for the treasury. */
+    Actor treasury(Club club, PeerOption peer) {
+        List<PublicKey> signers = club.signers(club.treasury().key()).keys();
+        List<KeyPair> here = keys(peer);
+        return IntStream.range(0, here.size())
+                .filter(i -> signers.contains(here.get(i).publicKey()))
+                .mapToObj(i -> Actor.ofTreasury(club, files.get(i), here.get(i)))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.REFUSED,
+                                "no --admin-key signs for the treasury; nothing was signed; leave out --write-off, and let a"
+                                        + " signer run 'kindling treasury write-off'")
+                        .because(Fault.WRONG_SIGNERS.slug()));
+    }
 
     /** The keys, after the peer has confirmed that they are administrators. */
     public List<KeyPair> keys(PeerOption peer) {
         if (keys.isEmpty()) {
             requireMembers(peer);
             for (Path file : files) {
-                KeyPair key = passphrase.readAny(file);
+                KeyPair key = reader.apply(file);
                 if (!isAdmin(key.publicKey(), peer)) {
                     throw new CommandFailed(
                             ExitCode.REFUSED,

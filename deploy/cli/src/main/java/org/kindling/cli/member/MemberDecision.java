@@ -1,14 +1,18 @@
 package org.kindling.cli.member;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.kindling.api.json.Answer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.RoleName;
+import org.kindling.cli.key.Terminal;
+import org.kindling.cli.member.books.Departure;
 import org.kindling.cli.member.keys.HeldKeys;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
@@ -17,6 +21,9 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.ValidatorChange;
 import org.kindling.client.PeerClient;
@@ -38,7 +45,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A decision about a member: predicted, approved here, and submitted once enough administrators have approved. */
-final class MemberDecision {
+public final class MemberDecision {
     private static final String SCHEME = "kindling-decision:";
     private static final String UNUSED_INVITATION =
             "to withdraw an unused invitation that was created elsewhere, name its text or file, or its key with --force";
@@ -121,6 +128,11 @@ final class MemberDecision {
      * @param role empty to remove the member
      */
     void decide(String member, Optional<MemberRole> role) {
+        decide(member, role, /* isWrittenOff= */ false);
+    }
+
+    /** @param isWrittenOff whether the treasury gives up the debt of a member that is removed */
+    void decide(String member, Optional<MemberRole> role, boolean isWrittenOff) {
         Roster roster = prepare();
         MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ role.isEmpty());
         PublicKey key = names.resolve(member);
@@ -134,7 +146,14 @@ final class MemberDecision {
         if (role.isPresent() && roster.role(key).isEmpty()) {
             names.confirmUnused(roster.name(key), key, 1, isForced || isDryRun, printer);
         }
-        finish(roster, admin.exclusively(() -> {
+        Optional<Departure> departure = role.isEmpty() && roster.role(key).isPresent()
+                ? (isWrittenOff ? Optional.of(Club.of(peer, "a write-off")) : Club.ifAny(peer))
+                        .map(club -> new Departure(club, key))
+                : Optional.empty();
+        Optional<Actor> treasury =
+                departure.filter(any -> isWrittenOff).map(books -> admin.treasury(books.club(), peer));
+        departure.ifPresent(books -> show(books, isWrittenOff));
+        Outcome outcome = admin.exclusively(() -> {
             Prediction prediction = Prediction.afterContact(peer, key, role);
             boolean isMistyped = role.isPresent()
                     ? MemberNames.isKey(member) && names.similar(member).isPresent()
@@ -149,7 +168,70 @@ final class MemberDecision {
             }
             MemberChange.Content content = new MemberChange.Content(roster.network(), key, role, prediction.sequence());
             return submit(roster, prediction, content, List.of());
-        }));
+        });
+        try {
+            if (treasury.isPresent() && !isDryRun) {
+                writeOff(departure.orElseThrow(), treasury.get(), outcome);
+            }
+        } finally {
+            finish(roster, outcome);
+        }
+    }
+
+    private void show(Departure departure, boolean isWrittenOff) {
+        departure.lines(isWrittenOff).forEach(printer::message);
+        departure.lockout().ifPresent(warning -> {
+            printer.message(warning);
+            if (!isForced && !isDryRun && !Terminal.agrees("Remove this signer nevertheless?")) {
+                throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+            }
+        });
+    }
+
+    /** Rationale for the order: the debt can grow until the removal is in a block. */
+    private void writeOff(Departure departure, Actor treasury, Outcome outcome) {
+        if (outcome.id().isEmpty() || outcome.isNotice()) {
+            printer.message("nothing is written off yet; after the removal, run 'kindling treasury write-off'");
+            return;
+        }
+        departure.club().awaitBlock(admin.keys(peer).get(0).publicKey());
+        Dispatch dispatch = Dispatch.of(printer, peer, price, waiting);
+        departure.writeOff(treasury, dispatch);
+        dispatch.transactions().forEach(id -> waiting.until(id, peer, printer));
+    }
+
+    /**
+     * Gives a member a role as one step of another command, and returns once that is in a block.
+     *
+     * @return false if further administrators must approve; the text for them is then the result of the command
+     */
+    public static boolean assign(
+            PublicKey key,
+            MemberRole role,
+            List<Path> admins,
+            Function<Path, KeyPair> reader,
+            Club club,
+            Dispatch dispatch) {
+        MemberDecision step = new MemberDecision();
+        step.printer = dispatch.printer();
+        step.peer = dispatch.peer();
+        step.price = dispatch.price();
+        step.waiting = dispatch.waiting();
+        step.admin = AdminOption.of(admins, reader);
+        Roster roster = step.prepare();
+        Outcome outcome = step.admin.exclusively(() -> {
+            Prediction prediction = Prediction.afterContact(step.peer, key, Optional.of(role));
+            MemberChange.Content content =
+                    new MemberChange.Content(roster.network(), key, Optional.of(role), prediction.sequence());
+            return step.submit(roster, prediction, content, List.of());
+        });
+        if (outcome.id().isEmpty()) {
+            step.finish(roster, outcome);
+            return false;
+        }
+        dispatch.add(outcome.id().get());
+        club.awaitBlock(step.admin.keys(step.peer).get(0).publicKey());
+        return true;
     }
 
     /** Adds the approval of the administrators here to a decision of others. */
@@ -220,8 +302,9 @@ final class MemberDecision {
                                     + "; nothing was signed; repeat this command then")
                     .because(Fault.NOTICE_NEEDED.slug());
         }
-        printer.message("this only gives " + label + " notice, because it is an administrator and its own key does not"
-                + " approve. It can object for two days");
+        printer.message(
+                "this only gives " + label + " notice, because it is an administrator and its own key does not"
+                        + " approve. It can object for two days, which from version 3 of the rules on pause while the network stands still");
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
             return Outcome.unsigned(prediction);

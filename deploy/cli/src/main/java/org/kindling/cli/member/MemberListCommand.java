@@ -17,6 +17,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Club;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.membership.MemberName;
@@ -49,7 +50,7 @@ final class MemberListCommand implements Runnable {
     @Mixin
     private PeerOption peer;
 
-    @Option(names = "--all", description = "Also list former members and withdrawn invitations.")
+    @Option(names = "--all", description = "Also list former members without a balance, and withdrawn invitations.")
     private boolean areAllListed;
 
     @Option(
@@ -79,7 +80,11 @@ final class MemberListCommand implements Runnable {
         }
         People people = roster.people();
         Map<Boolean, List<List<String>>> rows = found.stream()
-                .filter(member -> areAllListed || search != null || member.role() != RoleName.NONE || isLeaving(member))
+                .filter(member -> areAllListed
+                        || search != null
+                        || member.role() != RoleName.NONE
+                        || isLeaving(member)
+                        || People.net(member) != 0)
                 .collect(Collectors.partitioningBy(
                         member -> people.isMachine(member) || isLeaving(member),
                         Collectors.mapping(member -> row(roster, member), Collectors.toList())));
@@ -89,6 +94,9 @@ final class MemberListCommand implements Runnable {
             printer.line("");
             printer.line("Machines and spare keys, which wallets do not offer for payments:");
             printer.table(HEADS, machines);
+        }
+        if (search == null) {
+            Club.ifAny(peer).flatMap(Club::summary).ifPresent(summary -> printer.line("\n" + summary));
         }
         found.stream()
                 .filter(member ->
@@ -117,8 +125,15 @@ final class MemberListCommand implements Runnable {
                 origin(member),
                 seen(member),
                 machine(roster, member),
-                member.balance().map(roster.unit()::text).orElse("-"),
+                balance(roster, member),
                 roster.address(key));
+    }
+
+    private static String balance(Roster roster, MemberAnswer member) {
+        if (member.treasury().isPresent()) {
+            return "treasury";
+        }
+        return member.balance().isPresent() ? roster.unit().text(People.net(member)) : "-";
     }
 
     private static boolean isLeaving(MemberAnswer member) {

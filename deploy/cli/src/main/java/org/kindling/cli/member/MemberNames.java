@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.api.member.People;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
@@ -75,6 +76,9 @@ final class MemberNames {
         }
         Set<PublicKey> found = new LinkedHashSet<>(named(text));
         keys().filter(key -> isAbbreviation(text, key)).forEach(found::add);
+        if (found.isEmpty() && MemberName.isSame(People.TREASURY, text)) {
+            roster.people().called(text).forEach(treasury -> found.add(treasury.key()));
+        }
         try {
             existing(argument).map(this::keyIn).ifPresent(found::add);
         } catch (CommandFailed | WalletException unusable) {

@@ -5,6 +5,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.AccountArgument;
@@ -18,6 +19,7 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.SignersOption;
@@ -44,6 +46,7 @@ import picocli.CommandLine.Parameters;
             "Give an account whose keys are lost other signers.",
             "Its owner must have allowed that with 'wallet set-keys --recovery'. The new signers control the account"
                     + " after the delay chosen there, unless the old ones object."
+                    + " The treasury can always be recovered, after 14 days unless its signers chose another delay."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -118,18 +121,31 @@ final class MemberRecoverCommand implements Runnable {
 
     private KeyRecovery.Content content(NetworkAnswer network, String address, Signers next) {
         AccountAnswer account = peer.query(client -> client.account(address));
-        AccountAnswer.Keys keys = account.keys()
-                .filter(known -> known.present().recoveryMillis() > 0)
+        Optional<BooksAnswer.Treasury> treasury = Club.ifAny(peer)
+                .flatMap(club -> club.totals().treasury())
+                .filter(known -> known.address().equals(address));
+        long delayMillis = treasury.map(BooksAnswer.Treasury::recoveryMillis)
+                .or(() -> account.keys().map(keys -> keys.present().recoveryMillis()))
+                .filter(millis -> millis > 0)
                 .orElseThrow(() ->
                         refusal(Fault.RECOVERY_NOT_CHOSEN, "the owner of " + address + " has not allowed a recovery"));
-        printer.message(
-                "this gives " + address + ", with " + Count.of(account.balance(), "unit") + ", to " + KeysText.of(next)
-                        + ", unless its signers object within "
-                        + Durations.approximate(Duration.ofMillis(keys.present().recoveryMillis()))
-                        + (keys.recovery().isPresent()
-                                ? "; it replaces the recovery that is under way, so the delay begins anew"
-                                : ""));
-        return new KeyRecovery.Content(network.id(), keys.firstKey(), keys.sequence(), next);
+        printer.message("this gives " + address
+                + (treasury.isPresent() ? ", the treasury" : ", with " + Count.of(account.net(), "unit")) + ", to "
+                + KeysText.of(next) + ", unless its signers object within "
+                + Durations.approximate(Duration.ofMillis(delayMillis))
+                + (Feature.PAUSES.isIn(network.versionOfRules())
+                        ? "; that time pauses while the network stands still"
+                        : "")
+                + (account.keys().flatMap(AccountAnswer.Keys::recovery).isPresent()
+                        ? "; it replaces the recovery that is under way, so the delay begins anew"
+                        : ""));
+        return new KeyRecovery.Content(
+                network.id(),
+                account.keys()
+                        .map(AccountAnswer.Keys::firstKey)
+                        .orElseGet(() -> treasury.orElseThrow().key()),
+                account.keys().map(AccountAnswer.Keys::sequence).orElse(0L),
+                next);
     }
 
     private void submit(KeyRecovery recovery, KeyPair sender, String address, int needed) {

@@ -2,6 +2,7 @@ package org.kindling.cli.network;
 
 import org.kindling.cli.network.conflict.NetworkConflictCommand;
 import org.kindling.cli.network.conflict.NetworkRejoinCommand;
+import org.kindling.cli.network.setting.NetworkSetCommand;
 import picocli.CommandLine.Command;
 
 /** {@code kindling network}: creates networks, verifies finality and recovers stalled networks. */
@@ -13,6 +14,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             NetworkCreateCommand.class,
             NetworkUpgradeCommand.class,
+            NetworkSetCommand.class,
             NetworkForkCommand.class,
             NetworkExportCommand.class,
             NetworkImportCommand.class,

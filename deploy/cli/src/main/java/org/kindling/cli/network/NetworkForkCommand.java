@@ -27,6 +27,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Inheritance;
@@ -217,6 +218,9 @@ final class NetworkForkCommand implements Runnable {
                         ? Count.of(result.units(), "unit")
                         : fork.unit().text(result.units())) + " in " + Count.of(result.accounts(), "account")
                 + (fork.membership().isOn() ? ", and " + Count.of(result.members(), "member") : ""));
+        if (Feature.BOOKS.isIn(fork.firstRules())) {
+            printer.line("          and the treasury, debts, limits, settings, removals, requests and orders");
+        }
         printLeftBehind(fork, result);
         printer.line("keys      " + out + "; wallets of the old network work in this one, too");
         if (fork.membership().isOn()) {

@@ -118,7 +118,7 @@ public final class NetworkFounder {
     }
 
     /** What the founder of a club chooses. */
-    public record Club(String name, Path out, List<String> trackers, UnitOption unit) {}
+    public record Club(String name, Path out, List<String> trackers, UnitOption unit, int rules) {}
 
     /** Founds a private network that is quick, rests and pays no rewards. The settings decide its other rules. */
     public static void foundClub(Club club, Admins admins, CommandSpec command) {
@@ -127,7 +127,7 @@ public final class NetworkFounder {
         new BorrowedOptions("kindling network create", command, chosen).use(founder, options -> {
             founder.profile.forClub();
             founder.stake.forClub();
-            founder.rules.forClub();
+            founder.rules.forClub(club.rules());
             founder.reward = 0;
             founder.invite.through(club.trackers());
             founder.unit = club.unit().forClub();

@@ -1,11 +1,15 @@
 package org.kindling.cli.network;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.json.JsonInline;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.AccountArgument;
@@ -14,10 +18,12 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
+import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -155,6 +161,7 @@ final class NetworkGoOnCommand implements Runnable {
 
     private void sign(StuckNetwork stuck, RecoveryStatement recoveryStatement, KeyPair key, Printer printer) {
         RecoveryStatement signed = stuck.signed(recoveryStatement, key);
+        requireStallOver();
         List<PublicKey> absent = signed.content().absent();
         if (!isForced) {
             stuck.requireNoneRuns(absent);
@@ -192,6 +199,35 @@ final class NetworkGoOnCommand implements Runnable {
         printer.message("then replace the backups of the remaining validators: an earlier one lacks this exclusion");
         printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(id)), id.hex());
         waiting.untilAfterStall(id, peer, printer);
+    }
+
+    /** Rationale: the ledger would ignore the exclusion. */
+    private void requireStallOver() {
+        long chosenMillis =
+                Club.ifAny(peer).map(club -> club.totals().stallMillis()).orElse(0L);
+        if (chosenMillis == 0) {
+            return;
+        }
+        StatusAnswer status = peer.read(PeerRoutes.STATUS);
+        Duration left = Duration.between(
+                Instant.now(), status.finality().finalised().time().plusMillis(chosenMillis));
+        if (!left.isNegative()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "this network excludes validators only after a stall of "
+                                    + Durations.approximate(Duration.ofMillis(chosenMillis)) + ", of which "
+                                    + Durations.approximate(left)
+                                    + " are left; nothing was signed; meanwhile ask the owners to start their peers")
+                    .because("stall-too-short");
+        }
+        // A rest before the stall does not count, and only the peer knows when it ended.
+        status.finality().remedies().orElse(List.of()).stream()
+                .filter(step -> step.kind().equals("wait") && status.pause().isEmpty())
+                .findFirst()
+                .ifPresent(step -> {
+                    throw new CommandFailed(ExitCode.REFUSED, "nothing was signed; " + step.words())
+                            .because("stall-too-short");
+                });
     }
 
     private void save(RecoveryStatement recoveryStatement) {

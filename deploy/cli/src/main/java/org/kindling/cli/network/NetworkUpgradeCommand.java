@@ -25,12 +25,15 @@ import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code kindling network upgrade}: approves the latest rules, another longest rest, or another quota. */
 @Command(
@@ -54,6 +57,9 @@ import picocli.CommandLine.Option;
             "'kindling status' shows what a proposal waits for."
         })
 final class NetworkUpgradeCommand implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
     @Mixin
     private Printer printer;
 
@@ -82,6 +88,15 @@ final class NetworkUpgradeCommand implements Runnable {
             paramLabel = "SIZE",
             description = RulesOption.QUOTA_DESCRIPTION + " (default: as proposed, or as it is).")
     private @Nullable String quota;
+
+    @Option(
+            names = "--rules",
+            paramLabel = "VERSION",
+            converter = RulesOption.Versions.class,
+            description =
+                    "Version of the rules (default: as proposed, or the latest; with --idle or --quota as it is, if"
+                            + " it has them).")
+    private @Nullable Integer rulesVersion;
 
     @Option(
             names = "--at",
@@ -121,7 +136,7 @@ final class NetworkUpgradeCommand implements Runnable {
         RuleChange.Content content = content(network, before);
         boolean isChange = !content.rules().equals(before.rules());
         if (isChange) {
-            describe(content, before);
+            describe(content, before, Memberships.hasMembers(network));
         }
         if (!isChange && !isWithdrawing) {
             printer.message("the network has these rules already; nothing was signed");
@@ -163,13 +178,18 @@ final class NetworkUpgradeCommand implements Runnable {
         if (isWithdrawing) {
             return new RuleChange.Content(network.id(), rules.sequence(), rules.rules(), Height.GENESIS);
         }
-        int version = Math.max(rules.version(), Math.min(RuleSet.LATEST_VERSION, rules.versionMax()));
+        int latest = Math.max(rules.version(), Math.min(RuleSet.LATEST_VERSION, rules.versionMax()));
+        Optional<Integer> named = namedVersion(rules, latest);
+        boolean isOnlySetting = (idle != null || quota != null) && Feature.QUOTA.isIn(rules.version());
+        int version = named.orElse(isOnlySetting ? rules.version() : latest);
         Optional<Long> idleMillis = Optional.ofNullable(idle)
                 .map(text -> RulesOption.idleMillis(
                         text, network.blockIntervalMillis().orElse(0L)));
         Optional<Long> quotaBytes = Optional.ofNullable(quota).map(RulesOption::quotaBytes);
         List<RulesAnswer.Proposal> fitting = rules.proposals().stream()
-                .filter(proposal -> proposal.version() == version
+                .filter(proposal -> (named.isPresent() || isOnlySetting
+                                ? proposal.version() == version
+                                : proposal.version() <= latest)
                         && idleMillis
                                 .map(millis -> millis == proposal.idleMillis())
                                 .orElse(true)
@@ -181,7 +201,7 @@ final class NetworkUpgradeCommand implements Runnable {
         if (fitting.size() > 1) {
             throw refused("several changes are proposed; choose one:"
                     + fitting.stream()
-                            .map(proposal -> " --idle "
+                            .map(proposal -> " --rules " + proposal.version() + " --idle "
                                     + (proposal.idleMillis() == 0 ? "off" : RuleWords.time(proposal.idleMillis()))
                                     + " --quota "
                                     + (proposal.quotaBytes() == 0 ? "off" : RuleWords.size(proposal.quotaBytes()))
@@ -198,10 +218,30 @@ final class NetworkUpgradeCommand implements Runnable {
                 Height.of(joined.map(RulesAnswer.Proposal::fromHeight).orElse(at == null ? 0 : at)));
     }
 
-    private void describe(RuleChange.Content content, RulesAnswer before) {
+    /** Rationale: the same option in the settings is meant for new networks. */
+    private Optional<Integer> namedVersion(RulesAnswer rules, int latest) {
+        Optional<Integer> named = Optional.ofNullable(rulesVersion)
+                .filter(any -> spec.commandLine().getParseResult().hasMatchedOption("--rules"));
+        if (named.filter(version -> version < rules.version() || version > latest)
+                .isPresent()) {
+            throw refused("the network has version " + rules.version()
+                    + ", and cannot go back; this peer knows versions up to " + latest);
+        }
+        return named;
+    }
+
+    private void describe(RuleChange.Content content, RulesAnswer before, boolean hasMembers) {
         printer.message("this changes the rules from '" + RuleWords.of(before.rules()) + "' to '"
                 + RuleWords.of(content.rules()) + "'"
                 + (content.from().isGenesis() ? "" : ", once block " + content.from() + " is final"));
+        int version = content.rules().version();
+        if (version < RuleSet.LATEST_VERSION) {
+            printer.message("for the latest rules: kindling network upgrade --rules " + RuleSet.LATEST_VERSION);
+        }
+        if (hasMembers && Feature.BOOKS.isIn(version) && !Feature.BOOKS.isIn(before.version())) {
+            printer.message("once it applies, begin the club's books: kindling treasury adopt WALLET, with the wallet"
+                    + " that holds the club's units");
+        }
         if (content.rules().version() > before.version()) {
             printer.message("from then on, peers of earlier releases get no blocks until they are updated"
                     + (before.earlierPeers().isEmpty()

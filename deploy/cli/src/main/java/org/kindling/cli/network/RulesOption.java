@@ -1,9 +1,6 @@
 package org.kindling.cli.network;
 
 import java.time.Duration;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
@@ -15,7 +12,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** {@code --rules}, {@code --idle} and {@code --quota} of a new network. */
-final class RulesOption {
+public final class RulesOption {
     static final String IDLE = "--idle";
     static final String IDLE_DESCRIPTION = "Make no blocks while all transactions are final, for at most this time,"
             + " such as 1h; 'off' for a block in every slot";
@@ -24,8 +21,6 @@ final class RulesOption {
 
     static final String QUOTA_DESCRIPTION = "Bytes that each member may write in a day without a fee, such as 1MiB; a"
             + " payment has about 200. 'off' for no limit";
-
-    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,10}) ?(?:([KMG])i?)?B?");
 
     /** In the block log; docs/benchmarks.md#rules-and-rest has the measurement. */
     private static final long EMPTY_BLOCK_BYTES = 404;
@@ -39,7 +34,8 @@ final class RulesOption {
             defaultValue = "" + RuleSet.LATEST_VERSION,
             paramLabel = "VERSION",
             converter = Versions.class,
-            description = "Version of the rules; earlier releases can join only with 1 (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Version of the rules; earlier releases can join only with 1 or 2 (default: ${DEFAULT-VALUE}).")
     private int version;
 
     @Option(
@@ -56,16 +52,18 @@ final class RulesOption {
             description = QUOTA_DESCRIPTION + " (default: ${DEFAULT-VALUE}).")
     private String quota;
 
-    static final class Versions implements ITypeConverter<Integer> {
+    /** Accepts the known versions of the rules. */
+    public static final class Versions implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
             return Count.between(text, 1, RuleSet.LATEST_VERSION);
         }
     }
 
-    void forClub() {
-        idle = "1h";
-        quota = "1MiB";
+    void forClub(int chosenVersion) {
+        version = chosenVersion;
+        idle = Feature.REST.isIn(version) ? "1h" : "off";
+        quota = Feature.QUOTA.isIn(version) ? "1MiB" : "off";
     }
 
     NetworkSpec applyTo(NetworkSpec network) {
@@ -90,18 +88,12 @@ final class RulesOption {
         if (text.equals("off")) {
             return 0;
         }
-        Matcher size = SIZE.matcher(text.strip());
-        double bytes = 0;
-        if (size.matches()) {
-            int power =
-                    size.group(2) == null ? 0 : 1 + "KMG".indexOf(size.group(2).toUpperCase(Locale.ROOT));
-            bytes = Long.parseLong(size.group(1)) * Math.pow(1_024, power);
-        }
+        long bytes = Count.bytes(text);
         if (bytes < RuleSet.QUOTA_BYTES_MIN || bytes > RuleSet.QUOTA_BYTES_MAX) {
             throw new CommandFailed(
                     ExitCode.USAGE, QUOTA + " is " + text + "; it must be 'off', or from 64KiB to 1GiB, such as 1MiB");
         }
-        return (long) bytes;
+        return bytes;
     }
 
     /** 0 for "off". */

@@ -64,7 +64,7 @@ public final class AccountArgument {
                 return stranger(text, key);
             }
         }
-        if (member.get().role() == RoleName.NONE) {
+        if (member.get().role() == RoleName.NONE && member.get().treasury().isEmpty()) {
             throw new CommandFailed(
                             ExitCode.USAGE,
                             People.name(member.get())

@@ -54,7 +54,7 @@ public final class LedgerArguments {
         return Hash.fromHex(text.toLowerCase(Locale.ROOT));
     }
 
-    static boolean isHash(String text) {
+    public static boolean isHash(String text) {
         return text.matches("[0-9a-fA-F]{64}");
     }
 

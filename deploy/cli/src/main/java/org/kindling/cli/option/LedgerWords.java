@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.kindling.client.PeerClient;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payment;
 
 /** The words of people for what the ledger counts: the names of members, and amounts in the network's unit. */
 public final class LedgerWords {
@@ -91,6 +93,21 @@ public final class LedgerWords {
             return Amount.of(unit.parse(text));
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Reads {@code NAME=AMOUNT}. */
+    public Payment payment(String text, Function<String, Address> recipient) {
+        int equals = text.lastIndexOf('=');
+        if (equals < 1 || !text.substring(equals + 1).matches(".*\\p{Nd}.*")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + text + "' is not ADDRESS=UNITS or NAME=AMOUNT, such as " + prefix + "1…=25");
+        }
+        Amount amount = amount(text.substring(equals + 1));
+        try {
+            return new Payment(recipient.apply(text.substring(0, equals)), amount);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "invalid transaction: " + e.getMessage(), e);
         }
     }
 

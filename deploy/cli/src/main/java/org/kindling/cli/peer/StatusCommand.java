@@ -20,8 +20,10 @@ import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Steps;
+import org.kindling.cli.transaction.Club;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.internal.Feature;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -124,6 +126,9 @@ public final class StatusCommand implements Runnable {
             rules.proposals().forEach(proposal -> printer.line("proposed  " + proposal.words()));
         });
         status.build().ifPresent(build -> printer.line("build     " + build.describe()));
+        if (status.rules().filter(rules -> Feature.BOOKS.isIn(rules.version())).isPresent()) {
+            Club.ifAny(peer).flatMap(Club::summary).ifPresent(summary -> printer.line("books     " + summary));
+        }
         printer.line("producer  " + (status.mining() ? "yes" : "no"));
         printRoles(status);
         status.load().ifPresent(load -> printer.line("load      " + load.words()));

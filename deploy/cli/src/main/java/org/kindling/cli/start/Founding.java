@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.kindling.cli.network.NetworkFounder;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
@@ -24,24 +25,32 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MembershipRules;
 
 /**
- * What {@code init} adds to {@code network create}: the name of the treasury and, on a server, administrators whose
- * keys exist only as words.
+ * What {@code init} adds to {@code network create}: the name of the treasury, the first settings and, on a server,
+ * administrators whose keys exist only as words.
  */
 final class Founding implements NetworkFounder.Admins {
     /** The signed transaction, until a peer has it. Rationale: a repeated start on a server has no key. */
     private static final String NAME_FILE = "treasury-name.tx";
 
+    /** The same for the votes on settings, which a spec cannot have; a number and {@code .tx} follow. */
+    private static final String VOTE_FILE = "setting-";
+
     /** Rationale: a peer that stops before its first block keeps the transaction, and may start much later. */
     private static final Duration NAME_VALID = Duration.ofDays(365);
 
     private final boolean isOnServer;
+    private final List<Payload.Configure> votes;
     private final List<RecoveryWords> words = new ArrayList<>();
 
-    Founding(boolean isOnServer) {
+    Founding(boolean isOnServer, List<Payload.Configure> votes) {
+        this.votes = votes;
         this.isOnServer = isOnServer;
     }
 
@@ -68,6 +77,17 @@ final class Founding implements NetworkFounder.Admins {
                     .sign(new PayloadV2.Rename(admins.get(0).publicKey(), network.name()), Amount.ZERO);
             NewFile.write(directory.resolve(NAME_FILE), LedgerCodec.encode(naming), NewFile.PRIVATE);
         }
+        int files = 0;
+        for (int back = 0; back < network.membership().adminsNeeded(); back++) {
+            long nonce = back == 0 ? 1 : 0;
+            for (Payload.Configure vote : votes) {
+                Transaction signed = TransactionSigner.offline(
+                                network, admins.get(admins.size() - 1 - back), nonce++, NAME_VALID)
+                        .sign(vote, Amount.ZERO);
+                NewFile.write(
+                        directory.resolve(VOTE_FILE + files++ + ".tx"), LedgerCodec.encode(signed), NewFile.PRIVATE);
+            }
+        }
     }
 
     /** Shows the keys that were not written to files. */
@@ -75,7 +95,7 @@ final class Founding implements NetworkFounder.Admins {
         for (int i = 0; i < words.size(); i++) {
             printer.message(
                     i == 0
-                            ? "The treasury, which owns all units and administers the club:"
+                            ? "The treasury, which issues all units and administers the club:"
                             : "A spare administrator, to be kept by another member of the board:");
             printer.message(words.get(i).numbered());
         }
@@ -85,46 +105,60 @@ final class Founding implements NetworkFounder.Admins {
         }
     }
 
-    /** Gives the peer the name of the treasury, unless an earlier start has; a set-up waits until it is final. */
-    static void nameTreasury(Path keys, PeerNode peer, FirstStart start) {
-        Printer printer = start.printer();
-        Path file = keys.resolve(NAME_FILE);
+    /** Gives the peer these transactions, unless an earlier start has; a set-up waits until they are final. */
+    static void submit(Path keys, PeerNode peer, FirstStart start) {
+        submit(
+                keys.resolve(NAME_FILE),
+                "the name of the treasury",
+                "an administrator gives it one in the wallet, or with 'kindling member rename'",
+                peer,
+                start);
+        for (int i = 0; i < MembershipRules.NEEDED_MAX * Setting.values().length; i++) {
+            submit(
+                    keys.resolve(VOTE_FILE + i + ".tx"),
+                    "a setting",
+                    "'kindling network set' shows and changes them",
+                    peer,
+                    start);
+        }
+    }
+
+    private static void submit(Path file, String what, String remedy, PeerNode peer, FirstStart start) {
+        Consumer<String> warn =
+                reason -> start.printer().message("warning: " + what + " may be missing (" + reason + "); " + remedy);
         if (!Files.exists(file)) {
             return;
         }
         try {
-            Transaction naming = LedgerReader.transaction(Files.readAllBytes(file));
-            Verdict verdict = Await.result(peer.submit(naming), "the peer does not take the name of the treasury");
+            Transaction signed = LedgerReader.transaction(Files.readAllBytes(file));
+            Verdict verdict = Await.result(peer.submit(signed), "the peer does not take " + what);
             boolean isTaken = verdict.isAccepted()
                     || verdict.equals(Verdict.ALREADY_KNOWN)
                     || Await.result(
-                            peer.ask(view -> view.account(naming.sender()).nonce() > 0), "the peer does not answer");
+                            peer.ask(view -> view.account(signed.sender()).nonce()
+                                    > signed.body().nonce()),
+                            "the peer does not answer");
             if (!isTaken) {
-                warn(verdict.code(), printer);
+                warn.accept(verdict.code());
             } else if (start.isOnlySetUp()) {
                 start.await(
-                        "the name of the treasury to become final",
+                        what + " to become final",
                         peer,
-                        view -> isFinal(naming, view)
+                        view -> isFinal(signed, view)
                                 ? Optional.empty()
                                 : Optional.of("while this command waits, 'kindling status" + start.dataOption()
                                         + "' says why"));
             }
             Files.delete(file);
         } catch (IOException | MalformedException e) {
-            warn("'" + file + "' cannot be used", printer);
+            warn.accept("'" + file + "' cannot be used");
         }
     }
 
-    private static boolean isFinal(Transaction naming, PeerView view) {
-        return view.prove(List.of(naming.sender()))
+    private static boolean isFinal(Transaction signed, PeerView view) {
+        return view.prove(List.of(signed.sender()))
                 .flatMap(proof -> proof.accounts().get(0).verify(proof.header().stateRoot()))
-                .filter(sender -> sender.nonce() > 0)
+                .filter(sender -> sender.nonce() > signed.body().nonce())
                 .isPresent();
-    }
-
-    private static void warn(String reason, Printer printer) {
-        printer.message("warning: the treasury may lack its name (" + reason
-                + "); an administrator gives it one in the wallet, or with 'kindling member rename'");
     }
 }

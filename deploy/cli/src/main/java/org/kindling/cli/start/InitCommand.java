@@ -5,22 +5,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.network.NetworkFounder;
+import org.kindling.cli.network.RulesOption;
 import org.kindling.cli.network.UnitOption;
+import org.kindling.cli.network.setting.SettingsOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.peer.PeerRun;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.SpecFile;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.RuleSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -79,9 +87,27 @@ public final class InitCommand implements Runnable {
     @Mixin
     private UnitOption unit;
 
+    @Option(
+            names = "--rules",
+            defaultValue = "" + RuleSet.LATEST_VERSION,
+            paramLabel = "VERSION",
+            converter = RulesOption.Versions.class,
+            description = "Version of the rules; 2 has no books, but peers of the previous release can join (default:"
+                    + " ${DEFAULT-VALUE}).")
+    private int rules;
+
+    @Mixin
+    private SettingsOption settings;
+
     @Override
     public void run() {
         start.check();
+        List<Payload.Configure> votes = settings.votes();
+        if (!votes.isEmpty() && !Feature.SETTINGS.isIn(rules)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--stall and --private-debts need version 3 of the rules; leave them or --rules out");
+        }
         Path keys = out == null ? Path.of(name) : out;
         PeerRun.Network network = new PeerRun.Network.Founded(keys, StakeNetwork.keyFile(keys, 1), trackers);
         if (isOnServer || !DirectoryProbe.hasRun(start.directory())) {
@@ -92,10 +118,16 @@ public final class InitCommand implements Runnable {
         if (isOnServer) {
             requireFitForServer(keys, isNew);
         }
+        if (!isNew) {
+            IgnoredOption.warn(spec, "--rules", "the network exists; 'kindling network upgrade' changes its rules");
+            Stream.of("--stall", "--private-debts")
+                    .forEach(option -> IgnoredOption.warn(
+                            spec, option, "the network exists; 'kindling network set' changes that"));
+        }
         if (isNew) {
             start.withPeer(network, (peer, options) -> peer.check());
-            Founding founding = new Founding(isOnServer);
-            NetworkFounder.foundClub(new NetworkFounder.Club(name, keys, trackers, unit), founding, spec);
+            Founding founding = new Founding(isOnServer, votes);
+            NetworkFounder.foundClub(new NetworkFounder.Club(name, keys, trackers, unit, rules), founding, spec);
             founding.showWords(start.printer());
         } else if (isOnServer) {
             start.printer()
@@ -103,10 +135,10 @@ public final class InitCommand implements Runnable {
                             "the words of the administrators were shown at the first start; without them, found the club again with another --out and --data");
         }
         start.runPeer(network, running -> {
-            Founding.nameTreasury(keys, running.node(), start);
+            Founding.submit(keys, running.node(), start);
             List<String> lines = new ArrayList<>(List.of(""));
             lines.addAll(dependence(running));
-            lines.addAll(isOnServer ? stepsOnServer(running) : stepsWithKeys(keys));
+            lines.addAll(isOnServer ? stepsOnServer(running) : stepsWithKeys(keys, hasTreasury(running)));
             return lines;
         });
     }
@@ -170,7 +202,13 @@ public final class InitCommand implements Runnable {
                 "  a code for that phone    kindling wallet link --qr" + start.dataOption());
     }
 
-    private List<String> stepsWithKeys(Path keys) {
+    private static boolean hasTreasury(RunningPeer peer) {
+        return Await.result(
+                peer.node().ask(view -> StateView.of(view::account).treasury().isPresent()),
+                "the peer does not answer");
+    }
+
+    private List<String> stepsWithKeys(Path keys, boolean hasTreasury) {
         String founder = ShellWord.of(keys.resolve(FOUNDER_FILE));
         return List.of(
                 "Next, in another terminal:",
@@ -178,9 +216,11 @@ public final class InitCommand implements Runnable {
                         + (start.servesWallets() ? " --phone --qr" : "") + start.dataOption(),
                 "  pay a member       kindling wallet send " + founder + " --to NAME=25 --wait final"
                         + start.dataOption(),
+                (hasTreasury ? "  what the club owes kindling treasury" : "  the balances       kindling member list")
+                        + start.dataOption(),
                 "  stay always on     kindling move SERVER --admin-key " + founder + start.dataOption(),
                 "After a move to a small server, this computer may be switched off.",
                 "Keep " + ShellWord.of(keys)
-                        + " or a copy of it in a safe place: its keys own all units and administer the network.");
+                        + " or a copy of it in a safe place: its keys sign for the treasury and administer the network.");
     }
 }

@@ -1,11 +1,26 @@
 package org.kindling.cli.support;
 
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Converters for options that accept whole numbers in a range. */
 public final class Count {
+    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,10}) ?(?:([KMG])i?)?B?");
+
     private Count() {}
+
+    /** Reads a size such as {@code 1MiB}, whose units are powers of 1,024; 0 if the text is none. */
+    public static long bytes(String text) {
+        Matcher size = SIZE.matcher(text.strip());
+        if (!size.matches()) {
+            return 0;
+        }
+        int power = size.group(2) == null ? 0 : 1 + "KMG".indexOf(size.group(2).toUpperCase(Locale.ROOT));
+        return (long) (Long.parseLong(size.group(1)) * Math.pow(1_024, power));
+    }
 
     /** A number with its noun: {@code 1 link}, {@code 2 links}. */
     public static String of(long number, String noun) {

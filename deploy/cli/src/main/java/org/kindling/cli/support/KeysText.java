@@ -27,12 +27,16 @@ public final class KeysText {
         lines.add("needed   " + keys.signers().needed() + " of "
                 + keys.signers().keys().size());
         keys.signers().keys().forEach(key -> lines.add("key      " + key.hex()));
-        lines.add("recovery "
-                + (keys.recoveryMillis() == 0
-                        ? "off"
-                        : "by the administrators, after "
-                                + Durations.approximate(Duration.ofMillis(keys.recoveryMillis()))));
+        lines.add(recovery(keys.recoveryMillis()));
         return lines;
+    }
+
+    /** The line about the delay of a recovery; 0 for none. */
+    public static String recovery(long millis) {
+        return "recovery "
+                + (millis == 0
+                        ? "off"
+                        : "by the administrators, after " + Durations.approximate(Duration.ofMillis(millis)));
     }
 
     /** What the owner of this account must know, if a recovery runs. */
@@ -40,7 +44,8 @@ public final class KeysText {
         return account.keys()
                 .flatMap(AccountAnswer.Keys::recovery)
                 .map(recovery -> "warning: administrators have started a recovery; from "
-                        + recovery.due().truncatedTo(ChronoUnit.SECONDS) + " on, this account belongs to "
+                        + recovery.due().truncatedTo(ChronoUnit.SECONDS)
+                        + " on, at the earliest, this account belongs to "
                         + of(new Signers(recovery.needed(), recovery.signers()))
                         + ". If that is not wanted: kindling wallet object WALLET --account " + account.address());
     }

@@ -47,9 +47,19 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
         return new Actor(file, key, account, signers);
     }
 
+    /** For what a key does by itself, such as the vote of an administrator. */
+    public static Actor ofKey(Path file, KeyPair key) {
+        return new Actor(file, key, key.publicKey(), Signers.of(key.publicKey()));
+    }
+
     /** Fails without a treasury, and unless the wallet signs for it. */
     public static Actor ofTreasury(Club club, Path file, KeyPair key) {
         return of(club, file, key, club.treasury().key());
+    }
+
+    /** The account whose nonces its transactions take. */
+    public PublicKey sender() {
+        return isShared() ? key.publicKey() : account;
     }
 
     /** Whether other signers must agree to a payment. */

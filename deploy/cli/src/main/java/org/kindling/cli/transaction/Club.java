@@ -1,35 +1,50 @@
 package org.kindling.cli.transaction;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.books.SettingAnswer;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
 import org.kindling.api.member.RoleName;
+import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.client.KindlingClient;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.membership.MemberRole;
 
 /** A network that keeps books, as one peer knows it: its treasury, its members and their requests. */
 public final class Club {
+    private static final Duration BLOCK_TIMEOUT = Duration.ofMinutes(1);
+
     private final PeerOption peer;
     private final NetworkAnswer network;
     private final BooksAnswer totals;
     private final LedgerWords words;
+    private @Nullable List<MemberAnswer> members;
 
     private Club(PeerOption peer, NetworkAnswer network) {
         this.peer = peer;
@@ -71,14 +86,24 @@ public final class Club {
 
     /** Fails if there is none, with the remedy. */
     public BooksAnswer.Treasury treasury() {
-        return totals.treasury()
-                .orElseThrow(() -> new CommandFailed(
-                                ExitCode.REFUSED,
-                                Memberships.hasMembers(network)
-                                        ? "this network has no treasury; nothing was signed; name one with: kindling"
-                                                + " treasury adopt WALLET --admin-key FILE"
-                                        : "only a network with members has a treasury; 'kindling init' founds one")
-                        .because(Fault.NO_TREASURY.slug()));
+        return totals.treasury().orElseThrow(this::withoutTreasury);
+    }
+
+    public void requireTreasury() {
+        if (totals.treasury().isEmpty()) {
+            throw withoutTreasury();
+        }
+    }
+
+    /** The refusal of what needs a treasury. */
+    public CommandFailed withoutTreasury() {
+        return new CommandFailed(
+                        ExitCode.REFUSED,
+                        Memberships.hasMembers(network)
+                                ? "this network has no treasury; nothing was signed; name the account with the club's"
+                                        + " units: kindling treasury adopt WALLET"
+                                : "only a network with members has a treasury; 'kindling init' founds one")
+                .because(Fault.NO_TREASURY.slug());
     }
 
     public boolean isTreasury(PublicKey account) {
@@ -87,7 +112,95 @@ public final class Club {
 
     /** Present and former ones; none in an open network. */
     public List<MemberAnswer> members() {
-        return Memberships.hasMembers(network) ? peer.read(PeerRoutes.MEMBERS).members() : List.of();
+        if (members == null) {
+            members = Memberships.hasMembers(network)
+                    ? peer.read(PeerRoutes.MEMBERS).members()
+                    : List.of();
+        }
+        return members;
+    }
+
+    /** A present or a former one. */
+    public Optional<MemberAnswer> member(PublicKey key) {
+        return members().stream().filter(member -> member.key().equals(key)).findFirst();
+    }
+
+    public boolean isAdmin(PublicKey key) {
+        return member(key)
+                .filter(member -> member.role().includes(MemberRole.ADMIN))
+                .isPresent();
+    }
+
+    /** The first key of the account that an argument names: where there are members, a present or a former one. */
+    public PublicKey key(String text) {
+        AccountArgument accounts = words.accounts();
+        PublicKey key = accounts.named(text).orElseGet(() -> accounts.key(text));
+        if (!members().isEmpty() && member(key).isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.USAGE,
+                            "'" + text + "' is not the first key of a member; use a name in 'kindling member list'")
+                    .because("unknown-member");
+        }
+        return key;
+    }
+
+    /** As {@link #key}; refuses former members and the treasury. */
+    public PublicKey presentMember(String text) {
+        PublicKey key = key(text);
+        if (isTreasury(key)
+                || member(key).filter(member -> member.role() != RoleName.NONE).isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    name(key) + (isTreasury(key) ? " is the treasury" : " is no longer a member")
+                            + "; nothing was signed");
+        }
+        return key;
+    }
+
+    /** As {@link AccountArgument#recipient}; also a former member that is in debt. */
+    public Address recipient(String text) {
+        return words.accounts()
+                .named(text)
+                .filter(key -> member(key).flatMap(MemberAnswer::debt).isPresent())
+                .map(Address::of)
+                .orElseGet(() -> words.accounts().recipient(text));
+    }
+
+    /** Empty if the ledger does not tell it: for a stranger that has never changed its keys. */
+    public Optional<PublicKey> firstKey(String address) {
+        return members().stream()
+                .map(MemberAnswer::key)
+                .filter(key -> address(key).equals(address))
+                .findFirst()
+                .or(() -> peer.query(client -> client.account(address)).keys().map(AccountAnswer.Keys::firstKey));
+    }
+
+    /** An amount as it was typed, which must not be zero. */
+    public Amount positive(String text) {
+        Amount amount = words.amount(text);
+        if (amount.isZero()) {
+            throw new CommandFailed(ExitCode.USAGE, "the amount must be more than zero");
+        }
+        return amount;
+    }
+
+    /** The value of a setting, and the votes for another one. */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public SettingAnswer setting(Setting setting, Optional<PublicKey> member) {
+        ApiRoute.Target<Void, SettingAnswer> route = PeerRoutes.SETTING.at(Slug.of(setting));
+        return peer.answer(member.map(key -> route.with("member", key.hex())).orElse(route))
+                .value();
+    }
+
+    /** Returns once the transactions of this account are in blocks, so that answers show their effects. */
+    public void awaitBlock(PublicKey firstKey) {
+        WaitOption.untilNothingMissing(
+                "a block",
+                BLOCK_TIMEOUT,
+                () -> Optional.of(account(firstKey))
+                        .filter(account -> account.nonce() < account.nextNonce())
+                        .map(account -> "transactions of " + name(firstKey)
+                                + " still wait; 'kindling status' says why; repeat the command afterwards"));
     }
 
     /** The present members without the treasury, machines and spare keys, in the order in which they joined. */
@@ -148,6 +261,32 @@ public final class Club {
 
     public String name(PublicKey firstKey) {
         return name(address(firstKey));
+    }
+
+    /** Keys without a name appear by their first digits, as in the list of members. */
+    public String names(List<PublicKey> keys) {
+        return keys.stream().map(this::signer).sorted().collect(Collectors.joining(", "));
+    }
+
+    private String signer(PublicKey key) {
+        if (isTreasury(key)) {
+            return "the treasury's first key";
+        }
+        return Stream.concat(
+                        member(key).stream(),
+                        members().stream()
+                                .filter(other -> member(key).isEmpty()
+                                        && !isTreasury(other.key())
+                                        && signers(other.key()).equals(Signers.of(key))))
+                .map(People::name)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("the key " + key.hex().substring(0, 8));
+    }
+
+    /** Such as {@code 2 of Anna, Ben, Carla}. */
+    public String describe(Signers signers) {
+        return (signers.keys().size() > 1 ? signers.needed() + " of " : "") + names(signers.keys());
     }
 
     /** With the symbol of the unit; it may be negative. */

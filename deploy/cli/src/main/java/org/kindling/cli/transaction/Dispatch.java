@@ -2,10 +2,12 @@ package org.kindling.cli.transaction;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Payload;
@@ -27,8 +29,24 @@ public final class Dispatch {
 
     private final List<Actor.Sent> sent = new ArrayList<>();
 
-    /** The output of {@code --json}. */
-    private record Output(List<Hash> transactions, List<Hash> requests) {}
+    private int missing;
+
+    /**
+     * The output of {@code --json}.
+     *
+     * @param missingApprovals how many further administrators or signers must agree
+     */
+    private record Output(List<Hash> transactions, List<Hash> requests, int missingApprovals) {}
+
+    /** For a command that has these options itself. */
+    public static Dispatch of(Printer printer, PeerOption peer, FeeOption price, WaitTargetOption waiting) {
+        Dispatch dispatch = new Dispatch();
+        dispatch.printer = printer;
+        dispatch.peer = peer;
+        dispatch.price = price;
+        dispatch.waiting = waiting;
+        return dispatch;
+    }
 
     public Printer printer() {
         return printer;
@@ -62,8 +80,8 @@ public final class Dispatch {
             }
         } catch (CommandFailed e) {
             if (!sent.isEmpty()) {
-                printer.message("submitted before this failure, in the given order: "
-                        + Count.of(sent.size(), "transaction") + "; do not send those again");
+                printer.message(
+                        "submitted before this failure, in the given order: " + Count.of(sent.size(), "transaction"));
                 print();
             }
             throw e;
@@ -77,10 +95,43 @@ public final class Dispatch {
         if (actor.isShared()) {
             parts.stream()
                     .flatMap(part -> part.requests().stream())
-                    .forEach(id -> printer.message("it is paid once "
-                            + actor.signers().needed()
-                            + " signers have agreed; the others run: kindling request pay WALLET " + shortId(id)));
+                    .forEach(id -> needsSigners(actor.signers().needed() - 1, id));
         }
+    }
+
+    /** Says what the other signers of a request must do. */
+    public void needsSigners(int count, Hash request) {
+        lacks(count);
+        printer.message(
+                count <= 0
+                        ? "enough signers have agreed"
+                        : "nothing is paid until " + Count.of(count, "more signer") + (count == 1 ? " runs" : " run")
+                                + ": kindling request pay WALLET " + shortId(request));
+    }
+
+    /** Notes for the result that so many others must still agree. */
+    public void lacks(int approvals) {
+        missing = Math.max(missing, approvals);
+    }
+
+    /** Adds a transaction that was submitted in another way to the result. */
+    public void add(Hash transaction) {
+        sent.add(new Actor.Sent(transaction, List.of()));
+    }
+
+    /** Those submitted so far. */
+    public List<Hash> transactions() {
+        return sent.stream().map(Actor.Sent::id).toList();
+    }
+
+    /** After a preview: false for a dry run; on a terminal it asks, and fails unless the user agrees. */
+    public boolean goesOn(boolean isDryRun, String question) {
+        if (isDryRun) {
+            printer.message("nothing was signed, because of --dry-run");
+        } else if (!Terminal.agrees(question)) {
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        }
+        return !isDryRun;
     }
 
     /** As lists show the id of a request. */
@@ -103,12 +154,12 @@ public final class Dispatch {
     }
 
     private void print() {
-        List<Hash> ids = sent.stream().map(Actor.Sent::id).toList();
         if (printer.isJson()) {
-            printer.json(new Output(
-                    ids, sent.stream().flatMap(each -> each.requests().stream()).toList()));
+            List<Hash> requests =
+                    sent.stream().flatMap(each -> each.requests().stream()).toList();
+            printer.json(new Output(transactions(), requests, missing));
         } else {
-            ids.forEach(id -> printer.line(id.hex()));
+            transactions().forEach(id -> printer.line(id.hex()));
         }
     }
 }

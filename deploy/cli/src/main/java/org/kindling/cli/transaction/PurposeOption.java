@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.ledger.Purpose;
 import picocli.CommandLine.ITypeConverter;
@@ -39,6 +40,13 @@ public final class PurposeOption {
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was signed", e);
         }
+    }
+
+    /** Such as {@code expense, Food: Cake}. */
+    public static String words(Purpose purpose) {
+        return Slug.of(purpose.kind())
+                + (purpose.category().isEmpty() ? "" : ", " + Printable.line(purpose.category()))
+                + (purpose.reference().isEmpty() ? "" : ": " + Printable.line(purpose.reference()));
     }
 
     /** Reads one of the {@link #KINDS}. */

@@ -5,14 +5,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.key.Terminal;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
+import org.kindling.cli.support.Printer;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
@@ -23,6 +27,7 @@ import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payment;
 
 /** Submits signed transactions for a command. */
 public final class Sending {
@@ -100,5 +105,26 @@ public final class Sending {
                         + (limit > 0 || balance < 0 ? ", and its credit limit is " + unit.text(limit) : "")
                         + "; nothing was sent",
                 failure);
+    }
+
+    /** Makes a payload of what the user has typed; a broken rule of its form is an error of usage. */
+    public static <T> T checked(Supplier<T> maker) {
+        try {
+            return maker.get();
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new CommandFailed(ExitCode.USAGE, "invalid transaction: " + e.getMessage(), e);
+        }
+    }
+
+    /** Warns of payments to machines, and on a terminal asks. */
+    public static void confirmRecipients(List<Payment> payments, LedgerWords words, Printer printer) {
+        List<String> warnings = payments.stream()
+                .flatMap(payment -> words.warning(payment.to()).stream())
+                .distinct()
+                .toList();
+        warnings.forEach(printer::message);
+        if (!warnings.isEmpty() && !Terminal.agrees("Pay nevertheless?")) {
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        }
     }
 }

@@ -35,6 +35,14 @@ public final class SignersOption {
             description = "How many of the signers must sign each transaction; required with more than one.")
     private @Nullable Integer needed;
 
+    /** For a command that takes the signers as its parameters. */
+    public static SignersOption of(List<String> signers, @Nullable Integer needed) {
+        SignersOption option = new SignersOption();
+        option.signers = signers;
+        option.needed = needed;
+        return option;
+    }
+
     /** Whether there are signers; refuses a wrong number of them, without a peer. */
     public boolean areNamed() {
         if (signers.isEmpty() && needed == null) {
@@ -67,7 +75,7 @@ public final class SignersOption {
                 throw usage("no wallet has the key " + text + "; copy it again");
             }
             if (!keys.add(key)) {
-                throw usage("one key is named twice with --signer");
+                throw usage("one key is named twice as a signer");
             }
         }
         return Optional.of(new Signers(needed == null ? 1 : needed, List.copyOf(keys)));

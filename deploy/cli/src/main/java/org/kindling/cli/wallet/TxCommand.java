@@ -2,6 +2,7 @@ package org.kindling.cli.wallet;
 
 import java.util.List;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BookingSummary;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
@@ -16,8 +17,13 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.protocol.Printable;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,7 +105,45 @@ public final class TxCommand implements Runnable {
                         .orElse("")
                 : "";
         transaction.reference().ifPresent(text -> printer.line("  reference " + Printable.line(text) + ofPayment));
+        transaction.booking().ifPresent(this::printBooking);
         print(transaction.payload());
+        printBooks(transaction.payload(), words);
+    }
+
+    private void printBooking(BookingSummary booking) {
+        printer.line("  kind     " + Slug.of(booking.kind()));
+        booking.category().ifPresent(text -> printer.line("  category " + Printable.line(text)));
+        booking.corrects().ifPresent(mistake -> printer.line("  corrects " + mistake.hex()));
+        booking.request().ifPresent(request -> printer.line("  request  " + request.hex()));
+    }
+
+    private void printBooks(PayloadSummary payload, LedgerWords words) {
+        Unit unit = words.unit();
+        if (payload instanceof PayloadSummary.Ask ask) {
+            ask.asks()
+                    .forEach(asked -> printer.line("  asks     " + words.label(asked.payer()) + " for "
+                            + unit.text(asked.amount()) + ", request " + Dispatch.shortId(asked.request())));
+        } else if (payload instanceof PayloadSummary.Answer answer) {
+            printer.line("  answer   " + answer.answer());
+        } else if (payload instanceof PayloadSummary.Collect collect) {
+            PayloadSummary.Collected due = collect.collects();
+            printer.line("  collects " + unit.text(due.amount()) + " from " + words.label(due.from()) + " for "
+                    + words.label(due.to())
+                    + due.date()
+                            .map(day -> ", " + Count.of(due.periods(), "period") + " from " + day)
+                            .orElse(""));
+        } else if (payload instanceof PayloadSummary.Cosign cosign) {
+            printer.line("  co-signs " + cosign.act() + ", for " + words.label(cosign.signsFor()));
+        } else if (payload instanceof PayloadSummary.Configure vote) {
+            boolean isAmount = vote.setting().equals(Slug.of(Setting.CREDIT_LIMIT));
+            printer.line("  votes    " + vote.setting() + " "
+                    + vote.value()
+                            .map(value -> isAmount ? unit.text(value) : value.toString())
+                            .orElse("default")
+                    + vote.member()
+                            .map(key -> ", for " + words.label(Address.of(key).text(words.prefix())))
+                            .orElse(""));
+        }
     }
 
     private void print(PayloadSummary payload) {

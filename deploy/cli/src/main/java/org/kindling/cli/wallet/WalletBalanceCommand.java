@@ -19,6 +19,7 @@ import org.kindling.cli.option.SoFar;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.crypto.PublicKey;
@@ -70,8 +71,26 @@ final class WalletBalanceCommand implements Runnable {
                     stake.map(own -> new OwnStake(own.staked(), own.isGuilty().orElse(null)))));
             return;
         }
-        printer.line(network.amounts().text(account.value().balance()));
+        printer.line(network.amounts().text(account.value().net()));
+        if (Memberships.hasMembers(network)) {
+            Club.ifAny(peer).ifPresent(club -> explainBooks(club, address, key));
+        }
         stake.ifPresent(own -> explain(own, Memberships.hasMembers(network)));
+    }
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private void explainBooks(Club club, String address, Optional<PublicKey> key) {
+        if (club.totals()
+                .treasury()
+                .filter(known -> known.address().equals(address))
+                .isPresent()) {
+            club.summary()
+                    .ifPresent(summary ->
+                            printer.message("this is the treasury, whose units are only a stock to issue: " + summary));
+            return;
+        }
+        key.flatMap(own -> peer.answer(PeerRoutes.MEMBER.at(own.hex())).value().creditLimit())
+                .ifPresent(limit -> printer.message("it may owe up to " + club.text(limit)));
     }
 
     private static Optional<StakeAnswer> stake(PeerClient peer, String address, PublicKey key) throws IOException {

@@ -8,6 +8,7 @@ import org.kindling.cli.wallet.send.WalletCancelCommand;
 import org.kindling.cli.wallet.send.WalletCosignCommand;
 import org.kindling.cli.wallet.send.WalletJoinCommand;
 import org.kindling.cli.wallet.send.WalletObjectCommand;
+import org.kindling.cli.wallet.send.WalletPayBackCommand;
 import org.kindling.cli.wallet.send.WalletSendCommand;
 import org.kindling.cli.wallet.send.WalletSetKeysCommand;
 import org.kindling.cli.wallet.send.WalletSignCommand;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
             WalletPassphraseCommand.class,
             WalletSendCommand.class,
             WalletCancelCommand.class,
+            WalletPayBackCommand.class,
             WalletSignCommand.class,
             WalletSubmitCommand.class,
             WalletCosignCommand.class,

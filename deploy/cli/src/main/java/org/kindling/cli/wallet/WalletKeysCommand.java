@@ -1,7 +1,9 @@
 package org.kindling.cli.wallet;
 
 import java.util.List;
+import java.util.Optional;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.AccountArgument;
@@ -9,6 +11,8 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
+import org.kindling.protocol.ledger.AccountKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -40,10 +44,15 @@ final class WalletKeysCommand implements Runnable {
             return;
         }
         printer.line("account  " + address);
+        Optional<Long> ofTreasury = Club.ifAny(peer)
+                .flatMap(club -> club.totals().treasury())
+                .filter(treasury -> treasury.address().equals(address))
+                .map(BooksAnswer.Treasury::recoveryMillis);
         account.value()
                 .keys()
-                .map(keys -> KeysText.lines(keys.present().keys()))
-                .orElse(List.of("key      its first one, alone", "recovery off"))
+                .map(keys -> keys.present().keys())
+                .map(keys -> KeysText.lines(new AccountKeys(keys.signers(), ofTreasury.orElse(keys.recoveryMillis()))))
+                .orElse(List.of("key      its first one, alone", KeysText.recovery(ofTreasury.orElse(0L))))
                 .forEach(printer::line);
     }
 }

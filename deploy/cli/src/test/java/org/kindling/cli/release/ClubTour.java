@@ -72,6 +72,7 @@ final class ClubTour {
         see.printed(HOST, host.ready());
         see.run("stop --data {dir}/host");
         see.run("member renew-secret" + ADMIN);
+        books();
         keys();
         see.run("network upgrade --idle 2h --dry-run" + ADMIN);
         see.run("network upgrade --idle 2h" + ADMIN);
@@ -109,6 +110,33 @@ final class ClubTour {
         see.run("import members {dir}/names.csv --yes" + ADMIN);
         see.run("import payments {dir}/list.csv " + FOUNDER + " --dry-run" + ME);
         see.run("import deposits {dir}/list.csv " + FOUNDER + " --yes" + ME);
+    }
+
+    private void books() throws IOException {
+        String anna = "{dir}/anna.wallet";
+        String periods = " --every year --first 2990-01-01 --last 2990-12-31";
+        see.run("credit set 20" + ADMIN);
+        see.run("network set --block-size 512KiB" + ADMIN);
+        see.run("treasury expense " + FOUNDER + " --to Anna=1 --category Food" + ME);
+        see.let(
+                "deposit",
+                see.run("treasury deposit " + FOUNDER + " --to Anna=5" + ME).at("/transactions/0"));
+        see.let("asked", see.run("request new " + FOUNDER + " 1 Anna" + ME).at("/requests/0"));
+        see.run("dues set " + FOUNDER + " 10 Anna" + periods + ME + IN_BLOCK);
+        see.run("wallet pay-back " + anna + " {deposit}" + ME);
+        see.run("request pay " + anna + " {asked}" + ME);
+        see.run("order new " + anna + " --to treasury=1" + periods + ME + IN_BLOCK);
+        see.run("treasury handover " + FOUNDER + " --to Anna --dry-run" + ME);
+        for (String command : List.of(
+                "treasury",
+                "credit list",
+                "request list --all",
+                "order list",
+                "dues list",
+                "dues remind",
+                "network set")) {
+            see.show(command + ME);
+        }
     }
 
     private void keys() throws IOException {

@@ -20,6 +20,9 @@ public record People(String network, List<MemberAnswer> members) {
     /** The name of the peer to which a club moves. */
     public static final String SERVER = "server";
 
+    /** Means the treasury that the ledger names, unless a member has this name. */
+    public static final String TREASURY = "treasury";
+
     private static final Pattern MACHINE_NAME =
             Pattern.compile("(" + FOUNDER + "|" + SERVER + ")(-[0-9a-f]{4})?", Pattern.CASE_INSENSITIVE);
 
@@ -32,8 +35,25 @@ public record People(String network, List<MemberAnswer> members) {
         return MemberName.shown(member.provenance().name().orElse(""));
     }
 
-    /** Whether it is a founding administrator, owns something, and no other one owns more. */
+    /** The balance less the debt. */
+    public static long net(MemberAnswer member) {
+        return balance(member) - member.debt().orElse(0L);
+    }
+
+    private Optional<MemberAnswer> namedTreasury() {
+        return members.stream()
+                .filter(member -> member.treasury().orElse(false))
+                .findFirst();
+    }
+
+    /**
+     * Whether the ledger names it as the treasury. Where it names none: whether it is a founding administrator, owns
+     * something, and no other one owns more.
+     */
     public boolean isTreasury(MemberAnswer member) {
+        if (namedTreasury().isPresent()) {
+            return member.treasury().orElse(false);
+        }
         return isFoundingAdmin(member)
                 && balance(member) > 0
                 && members.stream().noneMatch(other -> isFoundingAdmin(other) && balance(other) > balance(member));
@@ -41,6 +61,9 @@ public record People(String network, List<MemberAnswer> members) {
 
     /** Whether it is the key of a computer or a spare key, and so no payee. */
     public boolean isMachine(MemberAnswer member) {
+        if (member.treasury().orElse(false)) {
+            return false;
+        }
         if (isFoundingAdmin(member)) {
             return name(member).isEmpty() && !isTreasury(member);
         }
@@ -67,6 +90,9 @@ public record People(String network, List<MemberAnswer> members) {
                         .filter(member -> MemberName.isSimilar(name(member), text))
                         .toList()
                 : same;
+        if (meant.isEmpty() && MemberName.isSame(TREASURY, text)) {
+            return namedTreasury().stream().toList();
+        }
         List<MemberAnswer> present =
                 meant.stream().filter(member -> member.role() != RoleName.NONE).toList();
         return present.isEmpty() ? meant : present;

@@ -17,7 +17,6 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
@@ -51,6 +50,10 @@ final class PayloadOption {
     private @Nullable String earlier;
 
     private @Nullable Payload fromFile;
+
+    boolean isPayment() {
+        return payments != null;
+    }
 
     /** The payment of the wallet to which {@code --reference} belongs, if it was made earlier. */
     Optional<Hash> earlierPayment() {
@@ -92,23 +95,12 @@ final class PayloadOption {
         try {
             List<Payment> transfers = new ArrayList<>();
             for (String text : payments == null ? List.<String>of() : payments) {
-                transfers.add(payment(words, text));
+                transfers.add(words.payment(text, words.accounts()::recipient));
             }
             return new Payload.Transfer(transfers);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CommandFailed(ExitCode.USAGE, "invalid transaction: " + e.getMessage(), e);
         }
-    }
-
-    private static Payment payment(LedgerWords words, String text) {
-        int equals = text.lastIndexOf('=');
-        if (equals < 1 || !text.substring(equals + 1).matches(".*\\p{Nd}.*")) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "'" + text + "' is not ADDRESS=UNITS or NAME=AMOUNT, such as " + words.prefix() + "1…=25");
-        }
-        Amount amount = words.amount(text.substring(equals + 1));
-        return new Payment(words.accounts().recipient(text.substring(0, equals)), amount);
     }
 
     private static byte[] read(Path file) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerArguments;
@@ -20,18 +21,25 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Printable;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /** A transaction that several keys must sign, as the text or file that goes from signer to signer. */
@@ -124,14 +132,41 @@ public final class SignatureRequest {
                             READY,
                             RENEW_SECRET,
                             RENAME,
-                            INHERIT,
-                            BOOKING,
-                            ASK,
-                            ANSWER,
-                            COLLECT,
-                            CONFIGURE,
-                            COSIGN -> List.of("does     " + payload);
+                            INHERIT -> List.of("does     " + payload);
+                    case BOOKING, ASK, ANSWER, COLLECT, CONFIGURE, COSIGN -> books(body, words);
                 });
+        return lines;
+    }
+
+    private static List<String> books(TransactionBody body, LedgerWords words) {
+        Function<Address, String> label = address -> words.label(address.text(words.prefix()));
+        List<String> lines = new ArrayList<>();
+        Payload payload = body.payload();
+        Payload act = PayloadKind.of(payload) == PayloadKind.COSIGN ? ((Payload.Cosign) payload).act() : payload;
+        if (PayloadKind.of(act) == PayloadKind.CONFIGURE) {
+            Payload.Configure vote = (Payload.Configure) act;
+            lines.add("votes    " + Slug.of(vote.setting()) + " "
+                    + (vote.value().isPresent() ? Long.toString(vote.value().getAsLong()) : "default")
+                    + vote.member()
+                            .map(key -> ", for " + label.apply(Address.of(key)))
+                            .orElse(""));
+        }
+        String deed =
+                (act instanceof Payload.Answer answer ? Slug.of(answer.action()) : Slug.of(PayloadKind.of(act))) + "s";
+        for (Request request : Payloads.requests(body)) {
+            Schedule schedule = request.schedule();
+            lines.add(deed + " ".repeat(Math.max(1, 9 - deed.length()))
+                    + words.unit().text(request.amount().units())
+                    + " from " + label.apply(request.from()) + " to " + label.apply(request.payee())
+                    + (schedule.isRecurring()
+                            ? ", every " + Count.of(schedule.months(), "month") + ", "
+                                    + Count.of(schedule.periods(), "time") + " from " + schedule.day(0)
+                            : ""));
+        }
+        Movement.of(body)
+                .forEach(row -> lines.add(
+                        "pays     " + words.unit().text(row.amount().units()) + " to " + label.apply(row.to())));
+        payload.statedPurpose().ifPresent(purpose -> lines.add("for      " + PurposeOption.words(purpose)));
         return lines;
     }
 

@@ -13,6 +13,7 @@ import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
@@ -81,6 +82,10 @@ final class Submission {
 
     <T> T query(PeerOption.Query<T> query) {
         return peer.query(query);
+    }
+
+    boolean areDebtsPrivate() {
+        return Club.ifAny(peer).filter(club -> club.totals().privateDebts()).isPresent();
     }
 
     /** Of the peer's chain. */

@@ -11,7 +11,7 @@ import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.cli.key.PassphraseOption;
-import org.kindling.cli.key.Terminal;
+import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -19,6 +19,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
@@ -29,8 +30,11 @@ import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Purpose;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +55,7 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet send alice.wallet --to Anna=25.50 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
+            "  kindling wallet send alice.wallet --to treasury=20 --kind withdrawal --data me",
             "  kindling wallet send bob.wallet --account kd1… --to kd1…=25 --save rent.tx --data me",
             "  kindling wallet send a.wallet --notarize a.pdf --data me --wait available:6",
             "  kindling wallet send alice.wallet --inscribe note.txt --data me",
@@ -70,6 +75,20 @@ public final class WalletSendCommand implements Runnable {
 
     @Mixin
     private ReferenceOption reference;
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            converter = PurposeOption.Kind.class,
+            description = "Kind of the booking: " + PurposeOption.KINDS + " (default: payment).")
+    private Purpose.@Nullable Kind kind;
+
+    @Option(
+            names = "--category",
+            paramLabel = "TEXT",
+            converter = LedgerText.class,
+            description = PurposeOption.CATEGORY)
+    private @Nullable String category;
 
     @Option(
             names = "--fee",
@@ -98,17 +117,38 @@ public final class WalletSendCommand implements Runnable {
     private Submission submission;
 
     private @Nullable Payload resolved;
+    private List<Payment> payments = List.of();
 
     @Override
     public void run() {
+        if (isBooking() && !content.isPayment()) {
+            throw new CommandFailed(ExitCode.USAGE, "--kind and --category describe a payment; use them with --to");
+        }
         content.readFile(reference.text());
         KeyPair key = passphrase.readAny(wallet);
         submission.prepare(printer, client -> payload(client, client.network()));
         Optional<PartlySigned> begun = submission.query(client -> begin(client, key));
+        boolean isApart = payments.size() > 1 && submission.areDebtsPrivate();
+        if (isApart && (begun.isPresent() || nonce != null)) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "debts are private here, so each recipient needs a transaction of its own; nothing was signed;"
+                            + " name one recipient at a time");
+        }
         if (begun.isPresent()) {
             account.passOn(begun.get(), printer);
-            return;
+        } else if (isApart) {
+            printer.message("debts are private here, so each recipient gets a transaction of its own, in this order");
+            for (Payment payment : payments) {
+                resolved = paying(List.of(payment));
+                send(key);
+            }
+        } else {
+            send(key);
         }
+    }
+
+    private void send(KeyPair key) {
         Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
         submission.finish(
                 result,
@@ -124,7 +164,7 @@ public final class WalletSendCommand implements Runnable {
             return Optional.empty();
         }
         TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
-        Payload payload = SignedPayload.containing(payload(client, network), reference.text());
+        Payload payload = SignedPayload.containing(payload(client, network), separateReference());
         return next.needsOthers()
                 ? Optional.of(price.terms(fee).begin(nonce == null ? next : next.withNonce(nonce), payload))
                 : Optional.empty();
@@ -161,7 +201,7 @@ public final class WalletSendCommand implements Runnable {
         TransactionSigner numbered =
                 nonce == null ? next : next.withNonce(nonce).withSeparateReferences();
         return SignedPayload.of(
-                payload, reference.text(), change.apply(numbered), numbered.follower(next), price.terms(fee)::sign);
+                payload, separateReference(), change.apply(numbered), numbered.follower(next), price.terms(fee)::sign);
     }
 
     /** Rationale: only the first reference by the sender of a payment counts; another one would cost a fee in vain. */
@@ -189,16 +229,34 @@ public final class WalletSendCommand implements Runnable {
             resolved = content.payload(words, reference.text());
             words.doubt().ifPresent(printer::message);
             if (resolved instanceof Payload.Transfer transfer) {
-                List<String> warnings = transfer.payments().stream()
-                        .flatMap(payment -> words.warning(payment.to()).stream())
-                        .distinct()
-                        .toList();
-                warnings.forEach(printer::message);
-                if (!warnings.isEmpty() && !Terminal.agrees("Pay nevertheless?")) {
-                    throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
-                }
+                Sending.confirmRecipients(transfer.payments(), words, printer);
+                payments = transfer.payments();
+                resolved = paying(payments);
+            }
+            if (isBooking()) {
+                Sending.require(Feature.BOOKS, network, "a kind or a category");
             }
         }
         return resolved;
+    }
+
+    private boolean isBooking() {
+        return kind != null || category != null;
+    }
+
+    /** A booking has its reference in its purpose. */
+    private Optional<String> separateReference() {
+        return reference.text().filter(text -> !isBooking());
+    }
+
+    private Payload paying(List<Payment> part) {
+        if (!isBooking()) {
+            return new Payload.Transfer(part);
+        }
+        Purpose purpose = PurposeOption.of(
+                kind == null ? Purpose.Kind.PAYMENT : kind,
+                category == null ? "" : category,
+                reference.text().orElse(""));
+        return new Payload.Booking(part, purpose, Optional.empty(), Optional.empty());
     }
 }

@@ -1,0 +1,150 @@
+package org.kindling.cli.books;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.WalletParameter;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Purpose;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that pay out of the treasury. */
+final class TreasuryBookings {
+    private TreasuryBookings() {}
+
+    /** What deposits and expenses share. */
+    static final class Payout {
+        @Mixin
+        private WalletParameter wallet;
+
+        @Option(
+                names = "--to",
+                required = true,
+                paramLabel = AccountArgument.LABEL + "=AMOUNT",
+                description = "Member, " + AccountArgument.FORMS + ", and amount; may be repeated.")
+        private List<String> payments;
+
+        @Mixin
+        private PurposeOption purpose;
+
+        @Mixin
+        private Dispatch dispatch;
+
+        void book(Purpose.Kind kind) {
+            Purpose stated = purpose.of(kind);
+            Club club = dispatch.club("a booking");
+            Actor treasury = wallet.ofTreasury(club);
+            List<Payment> all = payments.stream()
+                    .map(text -> club.words().payment(text, club::recipient))
+                    .toList();
+            Sending.confirmRecipients(all, club.words(), dispatch.printer());
+            all.forEach(payment -> dispatch.printer()
+                    .message("this credits "
+                            + club.name(payment.to().text(club.network().addressPrefix())) + " with "
+                            + club.text(payment.amount().units())));
+            dispatch.book(
+                    treasury,
+                    Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty())),
+                    club);
+            dispatch.finish();
+        }
+    }
+
+    @Command(
+            name = "deposit",
+            description = "Credit a member with cash or a bank transfer that the club has received.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling treasury deposit club/founder.wallet --to Anna=50 --to Ben=20 --data me")
+    static final class Deposit implements Runnable {
+        @Mixin
+        private Payout payout;
+
+        @Override
+        public void run() {
+            payout.book(Purpose.Kind.DEPOSIT);
+        }
+    }
+
+    @Command(
+            name = "expense",
+            description = "Credit a member with what it has paid for the club.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling treasury expense club/founder.wallet --to Anna=12.50 --category Food --data me")
+    static final class Expense implements Runnable {
+        @Mixin
+        private Payout payout;
+
+        @Override
+        public void run() {
+            payout.book(Purpose.Kind.EXPENSE);
+        }
+    }
+
+    @Command(
+            name = "write-off",
+            description = "Give up what a present or former member owes the club.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling treasury write-off club/founder.wallet Ben --data me")
+    static final class WriteOff implements Runnable {
+        @Mixin
+        private WalletParameter wallet;
+
+        @Parameters(
+                index = "1",
+                paramLabel = AccountArgument.LABEL,
+                description = "The debtor, " + AccountArgument.FORMS + ".")
+        private String debtor;
+
+        @Parameters(
+                index = "2",
+                arity = "0..1",
+                paramLabel = "AMOUNT",
+                description = "A part of the debt (default: all of it).")
+        private @Nullable String amount;
+
+        @Mixin
+        private PurposeOption purpose;
+
+        @Mixin
+        private Dispatch dispatch;
+
+        @Override
+        public void run() {
+            Purpose stated = purpose.of(Purpose.Kind.WRITE_OFF);
+            Club club = dispatch.club("a write-off");
+            Actor treasury = wallet.ofTreasury(club);
+            PublicKey key = club.key(debtor);
+            club.awaitBlock(treasury.sender());
+            long debt = club.account(key).debt().orElse(0L);
+            long units = amount == null ? debt : club.positive(amount).units();
+            if (debt == 0 || units > debt) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                club.name(key) + " owes " + (debt == 0 ? "nothing" : "only " + club.text(debt))
+                                        + "; nothing was signed; unpaid dues are waived with 'kindling request withdraw'")
+                        .because("no-such-debt");
+            }
+            dispatch.printer().message("this writes off " + club.text(units) + " that " + club.name(key) + " owes");
+            dispatch.book(treasury, Payload.Booking.to(Address.of(key), Amount.of(units), stated), club);
+            dispatch.finish();
+        }
+    }
+}

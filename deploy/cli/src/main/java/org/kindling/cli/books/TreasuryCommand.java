@@ -1,0 +1,62 @@
+package org.kindling.cli.books;
+
+import java.time.Duration;
+import java.util.List;
+import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.json.JsonInline;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.KeysText;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Signers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code kindling treasury}: what the club owes and is owed, and who signs for it. */
+@Command(
+        name = "treasury",
+        description = "Show what the club owes, book deposits and expenses, or hand the treasury over.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            TreasuryBookings.Deposit.class,
+            TreasuryBookings.Expense.class,
+            TreasuryBookings.WriteOff.class,
+            TreasurySignersCommand.class,
+            TreasuryHandoverCommand.class,
+            TreasuryAdoptCommand.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling treasury --data me",
+            "  kindling treasury deposit club/founder.wallet --to Anna=50 --data me"
+        })
+public final class TreasuryCommand implements Runnable {
+    @Mixin
+    private Printer printer;
+
+    @Mixin
+    private PeerOption peer;
+
+    private record Output(@JsonInline BooksAnswer.Treasury treasury, int needed, List<PublicKey> signers) {}
+
+    @Override
+    public void run() {
+        Club club = Club.of(peer, "a treasury");
+        BooksAnswer.Treasury treasury = club.treasury();
+        Signers signers = club.signers(treasury.key());
+        KeysText.warning(club.account(treasury.key())).ifPresent(printer::message);
+        if (printer.isJson()) {
+            printer.json(new Output(treasury, signers.needed(), signers.keys()));
+            return;
+        }
+        printer.line("the club owes its members " + club.text(treasury.owedToMembers()));
+        printer.line("members owe the club " + club.text(treasury.owedByMembers()));
+        printer.line("");
+        printer.line("account   " + club.words().label(treasury.address()));
+        printer.line("signers   " + club.describe(signers));
+        printer.line("recovery  by the administrators, after "
+                + Durations.approximate(Duration.ofMillis(treasury.recoveryMillis())));
+    }
+}

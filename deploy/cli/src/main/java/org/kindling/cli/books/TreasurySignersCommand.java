@@ -1,0 +1,86 @@
+package org.kindling.cli.books;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.WalletParameter;
+import org.kindling.cli.wallet.send.CosignOption;
+import org.kindling.protocol.ledger.Signers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling treasury signers}: chooses who signs for the treasury. */
+@Command(
+        name = "signers",
+        description = {
+            "Choose the members who sign for the treasury, and how many of them must agree.",
+            "Each signs with the wallet of its own account. One begins a payment; the others find it with 'kindling"
+                    + " request list', and agree with 'kindling request pay'."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling treasury signers club/founder.wallet Anna Ben Carla --needed 2 --data me")
+final class TreasurySignersCommand implements Runnable {
+    @Mixin
+    private WalletParameter wallet;
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = AccountArgument.LABEL,
+            description = "All future signers, " + AccountArgument.FORMS + ".")
+    private List<String> names;
+
+    @Option(
+            names = "--needed",
+            paramLabel = "N",
+            converter = Count.FromOne.class,
+            description = "How many of the signers must agree to each payment; required with more than one.")
+    private @Nullable Integer needed;
+
+    @Option(names = "--dry-run", description = "State the effect; sign nothing.")
+    private boolean isDryRun;
+
+    @Mixin
+    private CosignOption cosign;
+
+    @Mixin
+    private Dispatch dispatch;
+
+    @Override
+    public void run() {
+        Club club = dispatch.club("a treasury");
+        Signers chosen = TreasuryKeys.named(names, needed, club, dispatch.peer());
+        club.awaitBlock(club.treasury().key());
+        if (club.signers(club.treasury().key()).equals(chosen)) {
+            dispatch.printer().message("these are the signers already; nothing was signed");
+            dispatch.finish();
+            return;
+        }
+        Actor treasury = wallet.ofTreasury(club);
+        dispatch.printer()
+                .message("this gives the treasury to " + club.describe(chosen)
+                        + (chosen.keys().contains(wallet.key().publicKey())
+                                ? ""
+                                : "; this wallet then no longer signs for it"));
+        if (chosen.needed() == chosen.keys().size()) {
+            dispatch.printer()
+                    .message("if one key is lost, it cannot pay until 'kindling member recover' has given it new"
+                            + " signers, which takes "
+                            + Durations.approximate(
+                                    Duration.ofMillis(club.treasury().recoveryMillis())));
+        }
+        if (!dispatch.goesOn(isDryRun, "Change the signers?")
+                || cosign.send(treasury, TreasuryKeys.change(club, chosen), club, dispatch)) {
+            dispatch.finish();
+        }
+    }
+}

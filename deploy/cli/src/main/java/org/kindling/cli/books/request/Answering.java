@@ -1,0 +1,140 @@
+package org.kindling.cli.books.request;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.cli.key.Terminal;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.WalletParameter;
+import org.kindling.cli.wallet.send.CosignOption;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Payload;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** What the commands share that pay, decline, withdraw or stop. */
+final class Answering {
+    private static final int DIGITS_MIN = 6;
+
+    @Mixin
+    private WalletParameter wallet;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "ID",
+            description = "The request or order: its id, or the first " + DIGITS_MIN + " or more characters.")
+    private String id;
+
+    @Mixin
+    private Dispatch dispatch;
+
+    void answer(Payload.Answer.Action action) {
+        answer(action, null);
+    }
+
+    /** @param cosign for an act that waives arrears, which one of several signers cannot do alone */
+    void answer(Payload.Answer.Action action, @Nullable CosignOption cosign) {
+        Club club = dispatch.club("a request");
+        RequestAnswer request = find(club);
+        Payload.Answer answer = new Payload.Answer(Club.terms(request), action);
+        Actor actor = actor(request, action, club);
+        requirePossible(request, action);
+        String deed = switch (action) {
+            case ACCEPT -> answer.pays() && !actor.isShared() ? "pays " : "agrees to ";
+            case DECLINE -> "declines ";
+            case WITHDRAW -> "withdraws ";
+            case STOP -> "stops ";
+        };
+        dispatch.printer().message("this " + deed + new RequestWords(club).of(answer.request()));
+        if (request.arrears() > 0 && request.months() > 0) {
+            dispatch.printer()
+                    .message(club.text(request.arrears())
+                            + switch (action) {
+                                case ACCEPT -> " are due already";
+                                case DECLINE, WITHDRAW -> " that are due will not be paid";
+                                case STOP -> " stay due";
+                            });
+        }
+        if (action == Payload.Answer.Action.ACCEPT && !Terminal.agrees("Go on?")) {
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        }
+        if (cosign == null || request.waits()) {
+            dispatch.send(actor, answer, club);
+        } else if (!cosign.send(actor, answer, club, dispatch)) {
+            return;
+        }
+        if (action == Payload.Answer.Action.ACCEPT && actor.isShared()) {
+            Set<PublicKey> votes = new TreeSet<>(request.cosigned().orElse(List.of()));
+            votes.add(actor.key().publicKey());
+            dispatch.needsSigners(actor.signers().needed() - votes.size(), request.id());
+        }
+        dispatch.finish();
+    }
+
+    private RequestAnswer find(Club club) {
+        String prefix = id.strip().toLowerCase(Locale.ROOT);
+        if (!prefix.matches("[0-9a-f]{" + DIGITS_MIN + ",64}")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + id + "' is not the id of a request; 'kindling request list' shows those");
+        }
+        List<RequestAnswer> found = club.requests(/* isOnlyAlive= */ false).stream()
+                .filter(request -> request.id().hex().startsWith(prefix))
+                .toList();
+        if (found.size() == 1) {
+            return found.get(0);
+        }
+        throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        found.isEmpty()
+                                ? "no request in a block has the id " + prefix + "; 'kindling request list' shows them"
+                                : "several requests begin with " + prefix
+                                        + "; 'kindling request list --json' has the whole ids")
+                .because(found.isEmpty() ? Fault.UNKNOWN_REQUEST.slug() : "ambiguous-request");
+    }
+
+    private Actor actor(RequestAnswer request, Payload.Answer.Action action, Club club) {
+        List<String> parties = switch (action) {
+            case ACCEPT, DECLINE -> List.of(request.payer());
+            case WITHDRAW -> List.of(request.payee());
+            case STOP -> List.of(request.payer(), request.payee());
+        };
+        return parties.stream()
+                .flatMap(address -> wallet.actingFor(club, address).stream())
+                .findFirst()
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.REFUSED,
+                                "only " + parties.stream().map(club::name).collect(Collectors.joining(" or "))
+                                        + " can do that, and '" + wallet.file()
+                                        + "' does not sign for it; nothing was signed")
+                        .because(Fault.NOT_A_PARTY.slug()));
+    }
+
+    private static void requirePossible(RequestAnswer request, Payload.Answer.Action action) {
+        boolean isActive = request.state() == RequestAnswer.State.ACTIVE;
+        boolean isPossible = switch (action) {
+            case ACCEPT, DECLINE -> request.waits();
+            case WITHDRAW -> request.isAlive();
+            case STOP -> isActive;
+        };
+        if (!isPossible) {
+            String remedy = request.waits()
+                    ? "; end it with 'kindling request decline' or 'withdraw'"
+                    : isActive && request.months() > 0 ? "; 'kindling order stop' ends it" : "";
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "request " + Dispatch.shortId(request.id()) + " is " + Slug.of(request.state())
+                                    + "; nothing was signed" + remedy)
+                    .because(Fault.REQUEST_CLOSED.slug());
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.kindling.cli.books.request;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.ActorOption;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.client.Books;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What {@code request new} and {@code request split} share. */
+final class Asking {
+    @Mixin
+    private ActorOption asker;
+
+    @Parameters(index = "1", paramLabel = "AMOUNT", description = "In the unit of the network.")
+    private String amount;
+
+    @Parameters(
+            index = "2..*",
+            paramLabel = AccountArgument.LABEL,
+            description = "Who pays, " + AccountArgument.FORMS + ".")
+    private List<String> names = List.of();
+
+    @Option(
+            names = {"--everyone", "--all"},
+            description = "All present members pay, apart from the treasury and machines.")
+    private boolean isForEveryone;
+
+    @Option(
+            names = "--due",
+            paramLabel = "DATE",
+            converter = ScheduleOption.Day.class,
+            description = "Last day on which a payment is in time, such as 2027-01-31 (default: none).")
+    private @Nullable LocalDate due;
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            converter = PurposeOption.Kind.class,
+            description = "Kind of the payment: " + PurposeOption.KINDS + " (default: payment).")
+    private Purpose.Kind kind = Purpose.Kind.PAYMENT;
+
+    @Mixin
+    private PurposeOption purpose;
+
+    @Mixin
+    private Dispatch dispatch;
+
+    /** @param isSplit whether the amount is the sum, and not that of each payer */
+    void ask(boolean isSplit) {
+        if (isForEveryone == !names.isEmpty()) {
+            throw new CommandFailed(ExitCode.USAGE, "name who pays, or else add --everyone");
+        }
+        Purpose stated = purpose.of(kind);
+        Schedule schedule = due == null ? Schedule.ONCE : Schedule.once(due, ZoneId.systemDefault());
+        Club club = dispatch.club("a request");
+        Actor payee = asker.actor(club);
+        Amount units = club.positive(amount);
+        List<PublicKey> payers = isForEveryone
+                ? club.people().stream().map(MemberAnswer::key).toList()
+                : names.stream().map(club::key).toList();
+        if (payers.stream().distinct().count() < payers.size()) {
+            throw new CommandFailed(ExitCode.USAGE, "one payer is named twice; nothing was signed");
+        }
+        List<Payload.Ask.Share> shares = isSplit && !payers.isEmpty()
+                ? Payload.Ask.split(units, payers, Address.of(payee.account()))
+                : payers.stream()
+                        .filter(payer -> !payer.equals(payee.account()))
+                        .map(payer -> new Payload.Ask.Share(payer, units))
+                        .toList();
+        if (shares.isEmpty()) {
+            throw new CommandFailed(ExitCode.USAGE, "no other account would be asked; nothing was signed");
+        }
+        send(payee, shares, stated, schedule, club, dispatch);
+        dispatch.finish();
+    }
+
+    /** Opens any number of requests, and names each. */
+    static void send(
+            Actor payee,
+            List<Payload.Ask.Share> shares,
+            Purpose purpose,
+            Schedule schedule,
+            Club club,
+            Dispatch dispatch) {
+        int most = Payload.Transfer.PAYMENTS_MAX;
+        for (int first = 0; first < shares.size(); first += most) {
+            List<Payload.Ask.Share> part = shares.subList(first, Math.min(shares.size(), first + most));
+            Payload.Ask ask = Sending.checked(() -> new Payload.Ask(part, purpose, schedule, Books.newSerial()));
+            dispatch.send(payee, ask, club);
+            for (Request request : ask.requests(Address.of(payee.account()))) {
+                dispatch.printer()
+                        .message("request " + Dispatch.shortId(request.id()) + " asks " + club.name(request.payer())
+                                + " for " + new RequestWords(club).amount(request.amount(), schedule));
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The commands of requests, standing orders and dues. */
+@NullMarked
+package org.kindling.cli.books.request;
+
+import org.jspecify.annotations.NullMarked;

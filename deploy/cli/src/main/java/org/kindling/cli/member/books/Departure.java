@@ -1,0 +1,122 @@
+package org.kindling.cli.member.books;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.api.member.People;
+import org.kindling.api.member.RoleName;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Signers;
+
+/** What the removal of a member leaves in the books. */
+public record Departure(Club club, PublicKey member) {
+    /** What is owed either way, what is open, and for which accounts its keys still sign. */
+    public List<String> lines(boolean isWrittenOff) {
+        List<String> lines = new ArrayList<>();
+        if (club.isTreasury(member)) {
+            lines.add("this is the first key of the treasury, whose account stays with the club");
+        } else {
+            money(isWrittenOff).ifPresent(lines::add);
+            lines.addAll(requests());
+        }
+        Signers own = club.signers(member);
+        List<PublicKey> keys = own.keys().size() == 1 && !club.isTreasury(member)
+                ? Stream.of(member, own.keys().get(0)).distinct().toList()
+                : List.of(member);
+        for (PublicKey key : keys) {
+            club.signedBy(key).stream()
+                    .filter(account -> !account.equals(member) && !(key.equals(member) && club.isTreasury(account)))
+                    .forEach(
+                            account -> lines.add("warning: its key " + key.hex().substring(0, 8) + " still signs for "
+                                    + club.name(account) + "; change that with 'kindling "
+                                    + (club.isTreasury(account) ? "treasury signers'" : "wallet set-keys'")));
+        }
+        return lines;
+    }
+
+    private Optional<String> money(boolean isWrittenOff) {
+        long net = club.account(member).net();
+        String name = club.name(member);
+        String word = ShellWord.of(name);
+        if (net < 0) {
+            return Optional.of(name + " owes the club " + club.text(-net)
+                    + (isWrittenOff
+                            ? ", which is written off"
+                            : ", and stays in 'kindling member list' until that is settled:"
+                                    + "\n  if it is paid    kindling treasury deposit WALLET --to "
+                                    + ShellWord.of(
+                                            name + "=" + club.words().unit().number(-net))
+                                    + "\n  to give it up    kindling treasury write-off WALLET " + word));
+        }
+        if (net > 0 && club.totals().treasury().isPresent()) {
+            String number = club.words().unit().number(net);
+            return Optional.of("the club owes " + name + " " + club.text(net) + ", which stays in 'kindling member"
+                    + " list'. To pay it out, the member withdraws it before the removal, or after a readmission:"
+                    + "\n  by itself     kindling wallet send WALLET --to " + People.TREASURY + "=" + number
+                    + " --kind withdrawal"
+                    + "\n  on request    kindling request new WALLET " + number + " " + word
+                    + " --kind withdrawal --account " + People.TREASURY);
+        }
+        return net > 0 ? Optional.of(name + " keeps " + club.text(net)) : Optional.empty();
+    }
+
+    private List<String> requests() {
+        String address = club.address(member);
+        return club.requests(address, /* isOnlyAlive= */ true).stream()
+                .map(request -> {
+                    boolean isPayer = request.payer().equals(address);
+                    boolean stops = isPayer && request.months() > 0 && !request.waits();
+                    return (request.months() > 0 ? "the order " : "the request ") + Dispatch.shortId(request.id())
+                            + " for " + club.text(request.amount())
+                            + (isPayer ? " to " + club.name(request.payee()) : " from " + club.name(request.payer()))
+                            + (stops ? " stops" : " stays open")
+                            + (request.arrears() > 0
+                                    ? "; " + club.text(request.arrears())
+                                            + " stay due, unless the payee runs 'kindling request withdraw'"
+                                    : "");
+                })
+                .toList();
+    }
+
+    /** A warning if too few signers of the treasury remain. */
+    public Optional<String> lockout() {
+        return club.totals().treasury().flatMap(treasury -> {
+            Signers signers = club.signers(treasury.key());
+            long remaining = signers.keys().stream()
+                    .filter(key -> !key.equals(member)
+                            && club.member(key)
+                                    .filter(known -> known.role() == RoleName.NONE)
+                                    .isEmpty())
+                    .count();
+            return signers.keys().contains(member) && remaining < signers.needed()
+                    ? Optional.of("warning: without this signer the treasury cannot pay; first run 'kindling treasury"
+                            + " handover'. Otherwise 'kindling member recover' gives it new signers after "
+                            + Durations.approximate(Duration.ofMillis(treasury.recoveryMillis())))
+                    : Optional.empty();
+        });
+    }
+
+    /** Books the whole debt as the newest block has it. */
+    public void writeOff(Actor treasury, Dispatch dispatch) {
+        club.account(member).debt().ifPresent(debt -> {
+            dispatch.book(
+                    treasury,
+                    Payload.Booking.to(Address.of(member), Amount.of(debt), Purpose.of(Purpose.Kind.WRITE_OFF, "")),
+                    club);
+            dispatch.transactions()
+                    .forEach(id -> dispatch.printer()
+                            .message("the write-off of " + club.text(debt) + " is transaction " + id.hex()));
+        });
+    }
+}

@@ -32,6 +32,7 @@ import org.kindling.cli.peer.DoctorCommand;
 import org.kindling.cli.peer.PeersCommand;
 import org.kindling.cli.peer.StatusCommand;
 import org.kindling.cli.proof.ProveCommand;
+import org.kindling.cli.proof.StatementCommand;
 import org.kindling.cli.proof.VerifyCommand;
 import org.kindling.cli.proof.WatchCommand;
 import org.kindling.cli.start.InitCommand;
@@ -68,6 +69,7 @@ enum TopCommand {
     BLOCK,
     TX,
     WATCH,
+    STATEMENT,
     PROVE,
     VERIFY,
     CAPSULE,
@@ -156,6 +158,7 @@ enum TopCommand {
             case BLOCK -> BlockCommand.class;
             case TX -> TxCommand.class;
             case WATCH -> WatchCommand.class;
+            case STATEMENT -> StatementCommand.class;
             case PROVE -> ProveCommand.class;
             case VERIFY -> VerifyCommand.class;
             case CAPSULE -> CapsuleCommand.class;
@@ -189,7 +192,7 @@ enum TopCommand {
         return switch (this) {
             case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER, MOVE -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
-            case TREASURY, CREDIT, REQUEST, ORDER, DUES -> true;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES, STATEMENT -> true;
             case INIT, JOIN -> false;
             case IMPORT -> true;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
@@ -211,7 +214,7 @@ enum TopCommand {
             case WALLET, TX, BLOCK, WATCH -> Task.PAY;
             case PROVE, VERIFY -> Task.PROVE;
             case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;
-            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT -> Task.BOOKS;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT, STATEMENT -> Task.BOOKS;
             case COMPARE, LAB, BENCH -> Task.MEASURE;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> Task.HELP;
         };

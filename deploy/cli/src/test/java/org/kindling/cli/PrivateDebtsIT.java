@@ -121,6 +121,7 @@ final class PrivateDebtsIT {
             keepBooks();
             String phone = signIn(cleo.key(), Optional.empty());
 
+            assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), phone).text()).contains("administrators-only");
             earlierReleasesGetOnlyWhatTheyCanDecode(phone);
             try (Stream<String> early = stream(PeerRoutes.FINAL_EVENTS.at().with("with", "books"), phone)) {
                 send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
@@ -390,6 +391,9 @@ final class PrivateDebtsIT {
         assertThat(ask(history, signIn(founder.key(), Optional.empty())).text())
                 .as("for an administrator")
                 .contains("secret");
+        assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), signIn(founder.key(), Optional.empty()))
+                        .text())
+                .startsWith("kindling statement proof");
         club.me()
                 .run(
                         "wallet set-keys %s --signer %s --signer %s --needed 1 --wait final",

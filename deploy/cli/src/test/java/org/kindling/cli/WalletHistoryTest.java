@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.BlockAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.cli.support.ExitCode;
@@ -54,10 +56,30 @@ final class WalletHistoryTest {
     void csvHasNewColumnsAtTheEndAndNoFormulas() throws Exception {
         assertThat(history("--csv").out().lines())
                 .containsExactly(
-                        "height,kind,received,sent,id,block,time,from,to,reference,from_name,to_name,notarised",
-                        "7,transaction,0,12," + ID + "," + BLOCK + ",2026-01-31T18:30:00Z,,kd1bob kd1carol,,,,",
+                        "height,kind,received,sent,id,block,time,from,to,reference,from_name,to_name,notarised,balance,amounts,booking,category",
+                        "7,transaction,0,12," + ID + "," + BLOCK + ",2026-01-31T18:30:00Z,,kd1bob kd1carol,,,,,,,,",
                         "6,unknown,5,0," + NO_ID + "," + NO_ID
-                                + ",2026-01-30T18:30:00Z,'+kd1bob,\"'@a,b\",\"'=HYPERLINK(\"\"x\"\")\",,,");
+                                + ",2026-01-30T18:30:00Z,'+kd1bob,\"'@a,b\",\"'=HYPERLINK(\"\"x\"\")\",,,,,,,");
+    }
+
+    @Test
+    void csvHasTheBalanceAfterEachLineEvenIfTheHistoryIsNewerThanTheAccount() throws Exception {
+        Map<String, String> responses = Map.of(
+                "/v1/network",
+                NETWORK,
+                "/v1/head",
+                SampleJson.text("{'height':6}", HeadAnswer.class),
+                "/v1/accounts/" + ALICE,
+                SampleJson.text("{'balance':0,'debt':3}", AccountAnswer.class),
+                HISTORY,
+                SampleJson.text(
+                        "{'indexedTo':7,'lines':[{'height':7,'time':'2026-01-31T18:30:00Z','received':10},"
+                                + "{'height':6,'time':'2026-01-30T18:30:00Z','sent':5},"
+                                + "{'height':2,'time':'2026-01-29T18:30:00Z','received':2}]}",
+                        HistoryAnswer.class));
+
+        assertThat(from(responses, ALICE, "--csv").out().lines().map(line -> line.split(",", -1)[13]))
+                .containsExactly("balance", "7", "-3", "2");
     }
 
     @Test
@@ -121,8 +143,8 @@ final class WalletHistoryTest {
 
         assertThat(output.out().lines().skip(1))
                 .containsExactly(
-                        "4,transaction,0,0," + NO_ID + "," + "4".repeat(64) + ",2026-01-04T12:00:00Z,,,,,,",
-                        "2,transaction,0,0," + NO_ID + "," + "2".repeat(64) + ",2026-01-02T12:00:00Z,,,,,,");
+                        "4,transaction,0,0," + NO_ID + "," + "4".repeat(64) + ",2026-01-04T12:00:00Z,,,,,,,,,,",
+                        "2,transaction,0,0," + NO_ID + "," + "2".repeat(64) + ",2026-01-02T12:00:00Z,,,,,,,,,,");
         assertThat(output.err()).contains("too old to tell senders, recipients and references");
     }
 }

@@ -122,6 +122,11 @@ public final class PeerRoutes {
                     "/v1/statement/journal", byte[].class, "account", "since", "until", "zone")
             .answering("text/plain");
 
+    /** What {@code kindling verify} needs for a statement; it has all transactions from the first day until now. */
+    public static final ApiRoute<Void, byte[]> STATEMENT_PROOF = get(
+                    "/v1/statement/proof", byte[].class, "account", "since", "until", "zone", "secret")
+            .answering("application/octet-stream");
+
     public static final ApiRoute<Void, PeersAnswer> PEERS = get("/v1/peers", PeersAnswer.class);
 
     public static final ApiRoute<Void, KnownPeersAnswer> KNOWN_PEERS =

@@ -128,7 +128,16 @@ public final class Books {
 
     /** The final transactions of an account or of the whole club in a period; under every version of the rules. */
     public StatementAnswer statement(StatementQuery query) throws IOException {
-        return read(query.at(PeerRoutes.STATEMENT));
+        return read(target(PeerRoutes.STATEMENT, query));
+    }
+
+    /** One of the routes of statements with these parameters, for {@link PeerClient#call} or its {@code download}. */
+    public static <A> ApiRoute.Target<Void, A> target(ApiRoute<Void, A> route, StatementQuery query) {
+        ApiRoute.Target<Void, A> period = route.at()
+                .with("since", query.since())
+                .with("until", query.until())
+                .with("zone", query.zone().getId());
+        return query.account().map(address -> period.with("account", address)).orElse(period);
     }
 
     private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {

@@ -20,6 +20,11 @@ public final class Csv {
         return row(cells, ",");
     }
 
+    /** The rows for programs, each on a line. */
+    public static String plain(List<List<String>> rows) {
+        return rows.stream().map(cells -> row(cells) + "\n").collect(Collectors.joining());
+    }
+
     private static String row(List<String> cells, String separator) {
         return cells.stream().map(Csv::cell).collect(Collectors.joining(separator));
     }

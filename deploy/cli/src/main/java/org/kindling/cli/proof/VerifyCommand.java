@@ -48,11 +48,15 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Check a file of 'kindling prove', and say what happened, who signed it, and when.",
+            "With a proof of 'kindling statement', check that statement, and name each changed, added or missing row.",
             "It needs no peer and no secret, only the fingerprint of the network from a source that you trust."
         },
         mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
-        footer = "  kindling verify minutes.pdf.proof minutes.pdf --fingerprint 3a7b…c9e1")
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling verify minutes.pdf.proof minutes.pdf --fingerprint 3a7b…c9e1",
+            "  kindling verify 2026.csv.proof 2026.csv --fingerprint 3a7b…c9e1"
+        })
 public final class VerifyCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "PROOF")
     private Path file;
@@ -61,7 +65,7 @@ public final class VerifyCommand implements Runnable {
             index = "1",
             arity = "0..1",
             paramLabel = "DOCUMENT",
-            description = "File that must be the notarised one.")
+            description = "File that must be the notarised one, or the statement.")
     private @Nullable Path document;
 
     @Option(
@@ -118,7 +122,11 @@ public final class VerifyCommand implements Runnable {
 
     @Override
     public void run() {
-        Trust.Proven proven = verified();
+        if (StatementCheck.isProof(file)) {
+            StatementCheck.run(file, document, trusted(), printer);
+            return;
+        }
+        Trust.Proven proven = verified(trusted());
         Charter charter = proven.next().charter();
         Inclusion first = proven.transactions().get(0);
         requireDocument(first.body().payload());
@@ -158,16 +166,19 @@ public final class VerifyCommand implements Runnable {
         }
     }
 
-    private Trust.Proven verified() {
+    private Hash trusted() {
         if (!fingerprint.matches("[0-9a-fA-F]{64}")) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--fingerprint has 64 hex digits; 'kindling status' prints it at any member's peer");
         }
+        return Hash.fromHex(fingerprint.toLowerCase(Locale.ROOT));
+    }
+
+    private Trust.Proven verified(Hash trusted) {
         try {
             LedgerProof proof = ProofCodec.decode(read());
-            Trust.Proven proven = Trust.inFounders(Hash.fromHex(fingerprint.toLowerCase(Locale.ROOT)), proof)
-                    .verify(proof, SignatureRule.best());
+            Trust.Proven proven = Trust.inFounders(trusted, proof).verify(proof, SignatureRule.best());
             if (proven.transactions().isEmpty()) {
                 throw new ProofRefused(ProofRefused.Reason.INCOMPLETE);
             }

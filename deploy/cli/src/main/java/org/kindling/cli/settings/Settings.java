@@ -95,6 +95,8 @@ public final class Settings implements IDefaultValueProvider {
             "--private-debts",
             "--since",
             "--until",
+            "--year",
+            "--with-secret",
             "--remember",
             "--then-stop",
             "--server",

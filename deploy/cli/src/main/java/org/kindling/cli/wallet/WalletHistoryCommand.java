@@ -8,14 +8,19 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BookingSummary;
 import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.json.Answer;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.HistoryAnswer.Line;
+import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -52,6 +57,8 @@ final class WalletHistoryCommand implements Runnable {
     /** Enough for the index to follow the latest blocks. */
     private static final Duration INDEX_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int BALANCE_ATTEMPTS_MAX = 20;
+
     private static final List<String> CSV_COLUMNS = List.of(
             "height",
             "kind",
@@ -65,7 +72,11 @@ final class WalletHistoryCommand implements Runnable {
             "reference",
             "from_name",
             "to_name",
-            "notarised");
+            "notarised",
+            "balance",
+            "amounts",
+            "booking",
+            "category");
     private static final List<String> TABLE_COLUMNS =
             List.of("height", "time", "kind", "received", "sent", "from/to", "id");
 
@@ -100,7 +111,10 @@ final class WalletHistoryCommand implements Runnable {
     @Mixin
     private PeriodOption period;
 
-    @Option(names = "--csv", description = "Print comma-separated values.")
+    @Option(
+            names = "--csv",
+            description =
+                    "Print comma-separated values; the column of balances is empty with --kind. 'kindling statement' has a row for each recipient.")
     private boolean isCsv;
 
     @Mixin
@@ -130,6 +144,9 @@ final class WalletHistoryCommand implements Runnable {
             Optional<String> next,
             Optional<List<String>> omitted) {}
 
+    /** The balance less the debt after the block at this height. */
+    private record Balance(long height, long units) {}
+
     /** The values in lower case, for help and shell completion. */
     static final class Kinds implements Iterable<String> {
         @Override
@@ -143,13 +160,14 @@ final class WalletHistoryCommand implements Runnable {
         period.check();
         LedgerWords words = LedgerWords.of(peer);
         String address = words.address(wallet);
+        Optional<Balance> present = isCsv && !printer.isJson() && kind == null ? balance(address) : Optional.empty();
         requireIndexed(address);
         boolean isWhole = isAll
                 || !spec.commandLine().getParseResult().hasMatchedOption("--count")
                         && (isCsv
                                 || period.since().isPresent()
                                 || period.until().isPresent());
-        History history = read(address, isWhole ? Integer.MAX_VALUE : count);
+        History history = read(address, period.since(), period.until(), isWhole ? Integer.MAX_VALUE : count);
         if (isAll) {
             IgnoredOption.warn(spec, "--count", "--all lists all entries");
         }
@@ -167,8 +185,12 @@ final class WalletHistoryCommand implements Runnable {
         if (printer.isJson()) {
             printer.json(history);
         } else if (isCsv) {
+            Optional<Long> balance = present.map(known -> after(lines, known, address));
             printer.line(Csv.row(CSV_COLUMNS));
-            lines.forEach(line -> printer.line(Csv.row(cells(line, words))));
+            for (Line line : lines) {
+                printer.line(Csv.row(cells(line, balance, words)));
+                balance = balance.map(later -> later - line.received() + line.sent());
+            }
         } else {
             boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
             List<String> columns = new ArrayList<>(TABLE_COLUMNS);
@@ -186,13 +208,46 @@ final class WalletHistoryCommand implements Runnable {
                 : history.next().isPresent();
     }
 
-    private History read(String address, int wanted) {
+    /** Empty if blocks follow each other too quickly to tell to which one the answer belongs. */
+    private Optional<Balance> balance(String address) {
+        Supplier<Optional<Long>> head =
+                () -> peer.query(client -> client.find(PeerRoutes.HEAD.at())).map(HeadAnswer::height);
+        for (int attempt = 0; attempt < BALANCE_ATTEMPTS_MAX; attempt++) {
+            Optional<Long> before = head.get();
+            Optional<AccountAnswer> account = peer.query(client -> client.find(PeerRoutes.ACCOUNT.at(address)));
+            if (before.equals(head.get())) {
+                return before.flatMap(height -> account.map(found -> new Balance(height, found.net())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The balance after the newest of these lines. */
+    private long after(List<Line> lines, Balance known, String address) {
+        long gained = lines.stream()
+                .filter(line -> line.height() > known.height())
+                .mapToLong(line -> line.received() - line.sent())
+                .sum();
+        long later = period.until().stream()
+                .flatMap(last ->
+                        read(address, Optional.of(last.plusNanos(1)), Optional.empty(), Integer.MAX_VALUE)
+                                .lines()
+                                .stream())
+                .map(Answer::value)
+                .filter(line -> line.height() <= known.height())
+                .mapToLong(line -> line.received() - line.sent())
+                .sum();
+        return known.units() + gained - later;
+    }
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private History read(String address, Optional<Instant> since, Optional<Instant> until, int wanted) {
         HistoryPage page = page(
                 address,
                 new HistoryQuery(
                         Optional.ofNullable(kind).map(only -> only.inApi),
-                        period.since(),
-                        period.until(),
+                        since,
+                        until,
                         Math.min(wanted, HistoryQuery.COUNT_MAX),
                         Optional.empty()));
         long indexedTo = page.answer().value().indexedTo();
@@ -265,7 +320,8 @@ final class WalletHistoryCommand implements Runnable {
     }
 
     /** In the order of {@link #CSV_COLUMNS}. */
-    private static List<String> cells(Line line, LedgerWords words) {
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private List<String> cells(Line line, Optional<Long> balance, LedgerWords words) {
         return List.of(
                 Long.toString(line.height()),
                 Slug.of(line.kind()),
@@ -282,6 +338,29 @@ final class WalletHistoryCommand implements Runnable {
                         .map(words::name)
                         .filter(name -> !name.isEmpty())
                         .collect(Collectors.joining("; ")),
-                line.notarised().map(Hash::hex).orElse(""));
+                line.notarised().map(Hash::hex).orElse(""),
+                balance.map(words.unit()::number).orElse(""),
+                amounts(line, words),
+                line.booking().map(booking -> Slug.of(booking.kind())).orElse(""),
+                line.booking().flatMap(BookingSummary::category).orElse(""));
+    }
+
+    /** What each of several recipients got, in their order. */
+    private String amounts(Line line, LedgerWords words) {
+        List<String> recipients = line.to().orElse(List.of());
+        if (recipients.size() < 2) {
+            return "";
+        }
+        return peer.query(client ->
+                        client.find(PeerRoutes.TRANSACTION.at(line.id().hex())))
+                .flatMap(TransactionAnswer::transaction)
+                .map(transaction -> recipients.stream()
+                        .map(recipient -> transaction.payments().stream()
+                                .filter(payment -> payment.to().equals(recipient))
+                                .mapToLong(PayloadSummary.Payment::amount)
+                                .sum())
+                        .map(words.unit()::number)
+                        .collect(Collectors.joining(" ")))
+                .orElse("");
     }
 }

@@ -90,11 +90,18 @@ final class ClubTour {
         }
         see.run("prove {dues} --proof {dir}/dues.proof" + ME);
         see.run("verify {dir}/dues.proof --fingerprint {fingerprint}");
+        see.show("statement --since 2020-01-01" + ME);
+        see.run("statement --since 2020-01-01 --out {dir}/year.csv --proof" + ME);
+        see.run("verify {dir}/year.csv.proof {dir}/year.csv --fingerprint {fingerprint}");
         see.let(
                 "notarised",
                 Hash.sha256(Files.readAllBytes(directory.resolve("dora.txt"))).hex());
         for (String path : List.of(
                 "wallets",
+                "statement?account={anna}",
+                "statement/csv",
+                "statement/journal",
+                "statement/proof",
                 "proof?accounts={anna}&transactions={dues}",
                 "notarisations/{notarised}",
                 "members/{first-key}/forecast?role=none")) {

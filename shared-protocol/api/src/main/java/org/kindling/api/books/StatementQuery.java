@@ -3,7 +3,6 @@ package org.kindling.api.books;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Optional;
-import org.kindling.api.ApiRoute;
 import org.kindling.protocol.Check;
 
 /**
@@ -44,12 +43,5 @@ public record StatementQuery(Optional<String> account, LocalDate since, LocalDat
     /** The first moment after the period. */
     public long endMillis() {
         return until.plusDays(1).atStartOfDay(zone).toInstant().toEpochMilli();
-    }
-
-    /** One of the routes of statements with these parameters. */
-    public <A> ApiRoute.Target<Void, A> at(ApiRoute<Void, A> route) {
-        ApiRoute.Target<Void, A> period =
-                route.at().with("since", since).with("until", until).with("zone", zone.getId());
-        return account.map(address -> period.with("account", address)).orElse(period);
     }
 }

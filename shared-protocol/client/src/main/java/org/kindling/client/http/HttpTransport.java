@@ -14,6 +14,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,29 @@ final class HttpTransport {
     /** Starts a GET whose answer has no end; the timeout applies to each read. The caller disconnects. */
     HttpURLConnection open(String target, Duration timeout) throws IOException {
         return connect("GET", target, 0, timeout);
+    }
+
+    /** Copies the answer to a GET, or returns the refusal. The timeout applies to each read. */
+    Optional<Response> copy(String target, OutputStream out, Duration timeout) throws IOException {
+        HttpURLConnection connection = open(target, timeout);
+        boolean isWriting = false;
+        try {
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                return Optional.of(response(connection, System.nanoTime() + timeout.toNanos()));
+            }
+            InputStream in = connection.getInputStream();
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                isWriting = true;
+                out.write(buffer, 0, length);
+                isWriting = false;
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw isWriting ? e : unanswered(e);
+        } finally {
+            connection.disconnect();
+        }
     }
 
     private HttpURLConnection connect(String method, String target, int bodyBytes, Duration timeout)

@@ -3,6 +3,7 @@ package org.kindling.client.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
@@ -141,6 +142,22 @@ public class RouteClient {
             throw transport.unanswered(e);
         }
         throw problem(refusal);
+    }
+
+    /** Copies an answer of any length; a failure may leave a part of it. */
+    public final void download(Target<Void, byte[]> target, OutputStream out) throws IOException {
+        HttpTransport transport = transport(locator.locate(target.route().needsToken()));
+        for (int retries = 0; ; retries++) {
+            Optional<Response> refusal = transport.copy(target.uri(), out, STREAM_SILENCE_MAX);
+            if (refusal.isEmpty()) {
+                return;
+            }
+            ProblemException problem = problem(refusal.get());
+            if (!problem.code().equals(INDEXING) || retries == INDEXING_RETRIES_MAX) {
+                throw problem;
+            }
+            new Backoff(INDEXING_INTERVAL, INDEXING_INTERVAL).pause();
+        }
     }
 
     private HttpTransport transport(Location location) {

@@ -197,6 +197,7 @@ final class Routes {
         serve(PeerRoutes.STATEMENT, statements::statement);
         serve(PeerRoutes.STATEMENT_CSV, statements::csv);
         serve(PeerRoutes.STATEMENT_JOURNAL, statements::journal);
+        route(PeerRoutes.STATEMENT_PROOF).handler(statements::proof);
     }
 
     private void capsules(CapsuleMint mint) {

@@ -13,6 +13,7 @@ import org.kindling.api.books.StatementAnswer.Kind;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.core.chain.state.Issuance;
 import org.kindling.peer.core.chain.state.VoteRewards;
+import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
@@ -48,6 +49,8 @@ public final class Bookkeeper {
     private final List<Posting> postings = new ArrayList<>();
     private final Map<Address, Long> balances = new HashMap<>();
     private final GivenNames names = new GivenNames();
+    private final List<ChainPosition> namings = new ArrayList<>();
+    private long renewalMillis = Long.MIN_VALUE;
 
     /** The position of the latest reward of each account. */
     private final Map<Address, Integer> rewards = new HashMap<>();
@@ -76,7 +79,16 @@ public final class Bookkeeper {
     /** @throws TooLarge above {@link #POSTINGS_MAX} */
     public void add(Block block) {
         BlockHeader header = block.header();
-        block.transactions().forEach(transaction -> add(transaction, header));
+        int index = 0;
+        for (Transaction transaction : block.transactions()) {
+            add(transaction, header);
+            if (givesNames(transaction.body())) {
+                namings.add(new ChainPosition(header.height(), index));
+            } else if (PayloadKind.of(transaction) == PayloadKind.RENEW_SECRET) {
+                renewalMillis = header.timeMillis();
+            }
+            index++;
+        }
         Map<Address, Amount> earned = new TreeMap<>(voteRewards.of(block));
         earned.merge(header.producer(), issuance.rewardAt(header.height()), Amount::plus);
         int part = 0;
@@ -85,7 +97,7 @@ public final class Bookkeeper {
                 addReward(header, part++, reward.getKey(), reward.getValue().units());
             }
         }
-        if (postings.size() + names.keys().size() > POSTINGS_MAX) {
+        if (postings.size() + namings.size() + names.keys().size() > POSTINGS_MAX) {
             throw new TooLarge("the ledger has more than " + POSTINGS_MAX + " payments, which is too many for"
                     + " statements; 'kindling wallet history ACCOUNT --csv' lists those of one account");
         }
@@ -206,6 +218,22 @@ public final class Bookkeeper {
     /** The names so far. Those from before the first block are added here. */
     public GivenNames names() {
         return names;
+    }
+
+    static boolean givesNames(TransactionBody body) {
+        GivenNames given = new GivenNames();
+        given.add(body);
+        return !given.keys().isEmpty();
+    }
+
+    /** Where the transactions are that gave names, oldest first. */
+    public List<ChainPosition> namings() {
+        return List.copyOf(namings);
+    }
+
+    /** The time of the last transaction that contains a secret of the network; the least number if there is none. */
+    public long renewalMillis() {
+        return renewalMillis;
     }
 
     /** Each account that was paid or has paid, with its balance less its debt if the blocks began at genesis. */

@@ -453,6 +453,23 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "422": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/statement/proof:
+    get:
+      operationId: statementProof
+      summary: "What 'kindling verify' needs for a statement: all transactions from the first day until now"
+      parameters:
+        - {$ref: "#/components/parameters/StatementAccount"}
+        - {$ref: "#/components/parameters/StatementSince"}
+        - {$ref: "#/components/parameters/StatementUntil"}
+        - {$ref: "#/components/parameters/StatementZone"}
+        - {name: secret, in: query, description: "answer even if a transaction contains a renewed secret of the network", schema: {type: boolean, default: false}}
+      responses:
+        "200": {description: "The proof, in chunks", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/wallets:
     get:
       operationId: wallets

@@ -30,11 +30,13 @@ public final class StatementRoutes {
 
     private final PeerAccess peer;
     private final BooksReader books;
+    private final AuditRoute audits;
     private int running;
 
     public StatementRoutes(PeerAccess peer) {
         this.peer = peer;
         this.books = new BooksReader(peer);
+        this.audits = new AuditRoute(peer, books);
     }
 
     public Future<StatementAnswer> statement(RoutingContext context) {
@@ -53,6 +55,14 @@ public final class StatementRoutes {
     public Future<byte[]> journal(RoutingContext context) {
         return answer(context, statement -> StatementJournal.of(statement).getBytes(StandardCharsets.UTF_8))
                 .onSuccess(any -> attach(context, "statement.journal"));
+    }
+
+    /** Answers the request itself, because the answer is a stream. */
+    public void proof(RoutingContext context) {
+        audits.answer(
+                context,
+                query(context).beginMillis(),
+                Parameters.addresses(context, "account", peer.spec().addressPrefix(), 1));
     }
 
     static void attach(RoutingContext context, String file) {

@@ -72,12 +72,20 @@ final class PrivateDebts {
     }
 
     private static boolean isRestricted(PeerView view, PublicKey key) {
+        return StateView.of(view::account).areDebtsPrivate() && !keepsBooks(view, key);
+    }
+
+    private static boolean keepsBooks(PeerView view, PublicKey key) {
         StateView state = view::account;
-        return state.areDebtsPrivate()
-                && !state.isAdmin(key)
-                && state.treasury()
+        return state.isAdmin(key)
+                || state.treasury()
                         .filter(account -> ReadAccess.signsFor(view, account, key))
-                        .isEmpty();
+                        .isPresent();
+    }
+
+    /** Whether it is an administrator, or signs for the treasury. */
+    Future<Boolean> keepsBooks(WalletSessions.Session session) {
+        return peer.ask(view -> keepsBooks(view, session.key()));
     }
 
     private Future<Visibility> restricted(WalletSessions.Session session) {

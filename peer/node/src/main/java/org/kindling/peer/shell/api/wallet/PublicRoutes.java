@@ -167,6 +167,24 @@ final class PublicRoutes {
         serveStatement(PeerRoutes.STATEMENT, statements::statement);
         serveStatement(PeerRoutes.STATEMENT_CSV, statements::csv);
         serveStatement(PeerRoutes.STATEMENT_JOURNAL, statements::journal);
+        forMembers(PeerRoutes.STATEMENT_PROOF, FROM_DISK * FROM_DISK)
+                .handler(context -> sessions.of(context.request())
+                        .map(debts::keepsBooks)
+                        .orElseGet(() -> Future.succeededFuture(false))
+                        .onFailure(error -> ApiReply.failure(context, error))
+                        .onSuccess(isAllowed -> {
+                            if (isAllowed) {
+                                context.next();
+                            } else {
+                                ApiReply.failure(
+                                        context,
+                                        (visibility(context).isRestricted()
+                                                        ? ApiError.PRIVATE_DEBTS
+                                                        : ApiError.ADMINISTRATORS_ONLY)
+                                                .rejection());
+                            }
+                        }))
+                .handler(statements::proof);
     }
 
     /** Without an account it is the statement of the whole club. */

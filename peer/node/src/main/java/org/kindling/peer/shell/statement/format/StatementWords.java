@@ -18,6 +18,7 @@ import org.kindling.api.books.StatementAnswer.Party;
 import org.kindling.api.books.StatementAnswer.Row;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.Unit;
 
 /** What all forms of a statement say alike. */
 public final class StatementWords {
@@ -81,7 +82,7 @@ public final class StatementWords {
         if (statement.scope() == StatementAnswer.Scope.ACCOUNT) {
             return "Balance";
         }
-        return statement.treasury().isPresent() ? "The club owes its members" : "Sum of all balances";
+        return statement.treasury().isPresent() ? "The club owes its members (net)" : "Sum of all balances";
     }
 
     public static String rowId(Row row) {
@@ -97,9 +98,10 @@ public final class StatementWords {
                 + (note(row).isEmpty() ? "" : " (" + note(row) + ")");
     }
 
-    /** The reference, the periods that it pays, and what it pays back. */
-    public static String note(Row row) {
+    /** The category, the reference, the periods that it pays, and what it pays back. */
+    private static String note(Row row) {
         return Stream.of(
+                        row.category(),
                         row.reference(),
                         row.paysSince()
                                 .map(first -> "for " + first + " to "
@@ -117,6 +119,28 @@ public final class StatementWords {
     static String clock(StatementAnswer statement, Instant time) {
         return DateTimeFormatter.ISO_LOCAL_TIME.format(
                 LocalTime.ofInstant(time, ZoneId.of(statement.zone())).truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** The rows for people, after a row of headings. */
+    public static List<List<String>> rows(StatementAnswer statement) {
+        Unit unit = statement.unit();
+        return Stream.concat(
+                        Stream.of(
+                                List.of("date", "kind", "from", "to", "purpose", "amount", "change", "balance", "id")),
+                        statement.rows().stream()
+                                .map(row -> List.of(
+                                        row.date(),
+                                        Slug.of(row.kind()),
+                                        label(row.from()),
+                                        label(row.to()),
+                                        note(row),
+                                        unit.number(row.amount()),
+                                        row.change() == 0
+                                                ? ""
+                                                : (row.change() > 0 ? "+" : "") + unit.number(row.change()),
+                                        unit.number(row.balance()),
+                                        row.id().shortHex())))
+                .toList();
     }
 
     /** The sums by kind and category, after a row of headings. */

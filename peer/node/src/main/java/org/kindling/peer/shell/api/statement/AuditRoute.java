@@ -1,0 +1,220 @@
+package org.kindling.peer.shell.api.statement;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.kindling.api.PeerRoutes;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.disk.ChainPosition;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.statement.AuditWriter;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofRequest;
+import org.kindling.protocol.proof.StepSelection;
+
+/** Streams the proof of statements, as fast as the client reads it. Used on the event loop of one listener. */
+final class AuditRoute {
+    private static final int AT_ONCE_MAX = 2;
+    private static final int ATTEMPTS_MAX = 4;
+    private static final long TURN_NANOS = 10_000_000;
+    private static final long WRITE_SECONDS_MAX = 30;
+
+    private final PeerAccess peer;
+    private final BooksReader books;
+    private final Charter charter;
+    private int running;
+
+    /**
+     * What the books say about the proof.
+     *
+     * @param renewalMillis the time of the last transaction that contains a secret
+     */
+    private record Needs(List<Address> addresses, List<ChainPosition> namings, long renewalMillis) {}
+
+    private record Plan(LedgerProof state, Needs needs) {}
+
+    AuditRoute(PeerAccess peer, BooksReader books) {
+        this.peer = peer;
+        this.books = books;
+        this.charter = Charter.of(peer.spec());
+    }
+
+    /** @param also an account to prove even if it was never used */
+    void answer(RoutingContext context, long beginMillis, List<Address> also) {
+        boolean mayShowSecret = Parameters.flag(context, "secret");
+        if (!peer.spec().voting().isOn()) {
+            throw ApiError.NO_FINALITY.rejection();
+        }
+        if (running == AT_ONCE_MAX) {
+            throw ApiError.BUSY.rejection("this peer sends " + AT_ONCE_MAX + " proofs already; try again");
+        }
+        running++;
+        AuditWriter file = new AuditWriter(peer.spec());
+        Promise<Void> sent = Promise.promise();
+        books.lastFinal()
+                .compose(last -> needs(last, also))
+                .compose(needs -> plan(needs, also, 1))
+                .map(plan -> {
+                    if (plan.needs().renewalMillis() >= beginMillis && !mayShowSecret) {
+                        throw ApiError.CONTAINS_SECRET.rejection();
+                    }
+                    return new Download(plan, beginMillis, file);
+                })
+                .onSuccess(download -> send(context, download, sent))
+                .onFailure(sent::fail);
+        sent.future().recover(StatementRoutes::explained).onComplete(result -> {
+            running--;
+            file.finish();
+            if (result.failed() && context.response().headWritten()) {
+                context.response().reset();
+            } else if (result.failed()) {
+                ApiReply.failure(context, result.cause());
+            }
+        });
+    }
+
+    private Future<Needs> needs(BlockHeader last, List<Address> also) {
+        return books.upTo(last, (keeper, reached) -> {
+            Set<Address> accounts = new HashSet<>(keeper.balances().keySet());
+            accounts.addAll(also);
+            return new Needs(
+                    AuditWriter.addresses(accounts, keeper.names().keys()), keeper.namings(), keeper.renewalMillis());
+        });
+    }
+
+    /** Another block may have become final meanwhile, with further accounts. */
+    private Future<Plan> plan(Needs known, List<Address> also, int attempt) {
+        return peer.ask(view -> view.prove(known.addresses()).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
+                .compose(state -> needs(state.header(), also).compose(needs -> {
+                    if (needs.addresses().equals(known.addresses())) {
+                        return Future.succeededFuture(new Plan(state, needs));
+                    }
+                    return attempt < ATTEMPTS_MAX
+                            ? plan(needs, also, attempt + 1)
+                            : Future.failedFuture(ApiError.NO_FINAL_STATE.rejection());
+                }));
+    }
+
+    private void send(RoutingContext context, Download download, Promise<Void> sent) {
+        HttpServerResponse response = context.response();
+        IndexAnswer.of(peer, download::turn)
+                .compose(piece -> {
+                    if (!response.headWritten()) {
+                        StatementRoutes.attach(context, "statement.proof");
+                        response.setChunked(true).putHeader("Content-Type", PeerRoutes.STATEMENT_PROOF.mediaType());
+                    }
+                    Buffer bytes = Buffer.buffer(piece.value());
+                    return (download.isDone ? response.end(bytes) : response.write(bytes))
+                            .timeout(WRITE_SECONDS_MAX, TimeUnit.SECONDS);
+                })
+                .onFailure(sent::fail)
+                .onSuccess(written -> {
+                    if (download.isDone) {
+                        sent.complete();
+                    } else {
+                        send(context, download, sent);
+                    }
+                });
+    }
+
+    /** One file. Its turns run on the disk thread, one after the other. */
+    private final class Download {
+        private final LedgerProof state;
+        private final Queue<ChainPosition> namings;
+        private final long beginMillis;
+        private final AuditWriter file;
+        private final long end;
+
+        /** The height of the last block before the period; -1 before the first turn. */
+        private long start = -1;
+
+        private long next;
+        private volatile boolean isDone;
+
+        Download(Plan plan, long beginMillis, AuditWriter file) {
+            this.state = plan.state();
+            this.namings = new ArrayDeque<>(plan.needs().namings());
+            this.beginMillis = beginMillis;
+            this.file = file;
+            this.end = state.header().height().value();
+        }
+
+        byte[] turn(Index index) {
+            long started = System.nanoTime();
+            if (start < 0) {
+                begin(index);
+            }
+            while (next <= end && System.nanoTime() - started < TURN_NANOS) {
+                if (!namings.isEmpty() && namings.element().height().value() <= start) {
+                    ChainPosition naming = namings.remove();
+                    file.naming(
+                            state.header(),
+                            index.inclusion(naming, state.header().height())
+                                    .orElseThrow(() -> unreadable(naming.height())));
+                } else if (next == start) {
+                    file.start(block(index, next++).header());
+                } else {
+                    file.block(block(index, next++));
+                }
+            }
+            if (next > end) {
+                file.finish();
+                isDone = true;
+            }
+            return file.take();
+        }
+
+        private void begin(Index index) {
+            long low = 0;
+            for (long high = end; low < high; ) {
+                long middle = (low + high + 1) / 2;
+                if (block(index, middle).header().timeMillis() < beginMillis) {
+                    low = middle;
+                } else {
+                    high = middle - 1;
+                }
+            }
+            if (end - low > AuditWriter.BLOCKS_MAX) {
+                throw AuditWriter.tooLarge(AuditWriter.BLOCKS_MAX + " blocks, from the first day until now");
+            }
+            start = low;
+            next = Math.max(1, start);
+            ProofRequest request = new ProofRequest(Slot.GENESIS, Optional.empty(), /* readsEvidence= */ true);
+            file.state(state.with(
+                    Optional.of(charter),
+                    state.finality()
+                            .filter(step -> request.needsSteps(charter, step))
+                            .map(step -> StepSelection.of(charter, request, index.steps(Slot.GENESIS), step))
+                            .orElse(List.of()),
+                    List.of()));
+        }
+
+        private Block block(Index index, long height) {
+            return index.block(Height.of(height)).orElseThrow(() -> unreadable(Height.of(height)));
+        }
+
+        private RequestRejected unreadable(Height height) {
+            return ApiError.BLOCK_DAMAGED.rejection(height.value());
+        }
+    }
+}

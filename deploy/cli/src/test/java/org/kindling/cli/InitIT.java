@@ -111,6 +111,38 @@ final class InitIT {
     }
 
     @Test
+    @Tag("processes")
+    void theFirstSettingsLeaveTheTreasuryItsFirstNonce() throws Exception {
+        try (Kindling founder = init("club", "--stall", "1d", "--private-debts", "on")) {
+            founder.ready();
+
+            Patience.until("both settings apply", () -> {
+                JsonNode books = Kindling.api(directory.resolve("me")).read("/v1/books");
+                return books.path("privateDebts").asBoolean()
+                        && books.path("stallMillis").asLong() == 86_400_000;
+            });
+
+            assertThat(ask("wallet balance club/founder.wallet")
+                            .path("nextNonce")
+                            .asLong(-1))
+                    .isZero();
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aClubCanBeginWithEarlierRulesWhichHaveNoSettings() throws Exception {
+        try (Kindling refused = init("club", "--rules", "2", "--stall", "1d")) {
+            assertThat(refused.end().err()).contains("need version 3");
+        }
+        try (Kindling founder = init("club", "--rules", "1")) {
+            founder.ready();
+
+            assertThat(ask("status").at("/rules/version").asInt()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void thePeerRunsWithoutTheFolderOfTheKeysAndStillNoticesARestoredDirectory() throws Exception {
         try (Kindling founder = init("club")) {
             founder.ready();

@@ -127,8 +127,13 @@ final class BooksIT {
                 """);
     }
 
-    private static void departure(TestNetwork club) {
+    private static void departure(TestNetwork club) throws IOException {
+        String payout = Clubs.requests(
+                        club, "request new ~/club/founder.wallet 1 Cleo --kind withdrawal --account treasury")
+                .get(0);
+
         club.play("""
+                me$ request withdraw ~/club/founder.wallet %s
                 admin@me$ member revoke Ben --dry-run
                 err: Ben owes the club 3.34 EUR … treasury deposit WALLET --to … Ben=3.34
                 admin@me$ member revoke treasury --dry-run
@@ -142,6 +147,6 @@ final class BooksIT {
                 me$ member list
                 out: removed … Cleo … 1.00 EUR … the club owes its members 41.00 EUR; members owe the club 0.00 EUR
                 no out: Ben
-                """);
+                """, payout);
     }
 }

@@ -156,7 +156,7 @@ final class TreasuryIT {
             Clubs.awaitBalance(club, "Cleo", "7.00 EUR");
             club.play("""
                     admin@me$ member revoke Ben --dry-run
-                    err: still signs for club
+                    err: also signs for the treasury
                     me$ treasury signers ~/anna.wallet Anna --save ~/change.txt
                     err: 1 more signer
                     me$ wallet cosign ~/cleo.wallet ~/change.txt --wait final
@@ -210,6 +210,7 @@ final class TreasuryIT {
                     admin@me$ credit set 5 --wait final
                     me$ wallet send ~/ben.wallet --to Anna=3 --wait final
                     admin@me$ member revoke Ben --wait final
+                    me$ treasury deposit ~/club/founder.wallet --to Ben=0.50 --wait final
                     me$ network fork next --out ~/next
                     out: debts
                     """);
@@ -217,13 +218,13 @@ final class TreasuryIT {
             club.peer("fork").spawn("--network ~/next --validator ~/next/validator-1.wallet");
             Patience.until(
                     "the fork has its inheritance",
-                    () -> club.peer("fork").run("member list").out().contains("-3.00 EUR"));
+                    () -> club.peer("fork").run("member list").out().contains("-2.50 EUR"));
 
             club.play("""
                     fork$ member promote Ben --role member --admin-key ~/next/founder.wallet --wait final
                     fork$ treasury write-off ~/club/founder.wallet Ben 1 --wait final
                     fork$ credit list
-                    out: Ben … -2.00 EUR … 5.00 EUR
+                    out: Ben … -1.50 EUR … 5.00 EUR
                     """);
         }
     }

@@ -22,6 +22,7 @@ import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleSet;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -73,7 +74,8 @@ final class FirstStartTest {
                 Map.of("KINDLING_ADMINS", "3", "KINDLING_PROFILE", "none", "KINDLING_SLOT", "9s");
 
         NetworkFounder.foundClub(
-                new NetworkFounder.Club("club", directory.resolve("club"), List.of(), new UnitOption()),
+                new NetworkFounder.Club(
+                        "club", directory.resolve("club"), List.of(), new UnitOption(), RuleSet.LATEST_VERSION),
                 new NetworkFounder.Admins() {},
                 parsed(variables, "init club").getCommandSpec());
 

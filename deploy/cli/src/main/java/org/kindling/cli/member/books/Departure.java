@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.kindling.api.member.People;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.support.Durations;
@@ -21,7 +20,7 @@ import org.kindling.protocol.ledger.Signers;
 
 /** What the removal of a member leaves in the books. */
 public record Departure(Club club, PublicKey member) {
-    /** What is owed either way, what is open, and for which accounts its keys still sign. */
+    /** What is owed either way, what is open, and for which accounts its first key still signs. */
     public List<String> lines(boolean isWrittenOff) {
         List<String> lines = new ArrayList<>();
         if (club.isTreasury(member)) {
@@ -30,18 +29,10 @@ public record Departure(Club club, PublicKey member) {
             money(isWrittenOff).ifPresent(lines::add);
             lines.addAll(requests());
         }
-        Signers own = club.signers(member);
-        List<PublicKey> keys = own.keys().size() == 1 && !club.isTreasury(member)
-                ? Stream.of(member, own.keys().get(0)).distinct().toList()
-                : List.of(member);
-        for (PublicKey key : keys) {
-            club.signedBy(key).stream()
-                    .filter(account -> !account.equals(member) && !(key.equals(member) && club.isTreasury(account)))
-                    .forEach(
-                            account -> lines.add("warning: its key " + key.hex().substring(0, 8) + " still signs for "
-                                    + club.name(account) + "; change that with 'kindling "
-                                    + (club.isTreasury(account) ? "treasury signers'" : "wallet set-keys'")));
-        }
+        club.signedBy(member).stream()
+                .filter(account -> !account.equals(member) && !club.isTreasury(account))
+                .forEach(account -> lines.add("warning: its key also signs for " + club.name(account)
+                        + "; change that with 'kindling wallet set-keys'"));
         return lines;
     }
 

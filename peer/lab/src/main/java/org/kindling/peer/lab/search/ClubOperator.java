@@ -297,13 +297,22 @@ final class ClubOperator {
         boolean hasValidator = view(machine).voters().stream()
                 .anyMatch(voter -> voter.stake() > 0
                         && !club.isLost(voter.key())
-                        && view(club.machineOf(voter.key())).ownValidator().silentUntilMillis() == 0);
+                        && mayVoteAgain(view(club.machineOf(voter.key()))));
         if (hasValidator && !finals.hadTwoClocksAhead()) {
             club.fail(ClubProperty.ADVICE, machine + " advises a fork, although a validator is left");
         }
         ForkCheck.run(club, machine);
         hasForked = true;
         return Outcome.DONE;
+    }
+
+    /** A validator that has changed sides never votes from a source before its last one on the other side. */
+    private boolean mayVoteAgain(PeerView view) {
+        boolean isBeyond = view.ownValidator()
+                .signed()
+                .source()
+                .isAfter(view.finality().justified().slot());
+        return view.ownValidator().silentUntilMillis() == 0 && !(isBeyond && finals.hasDiverged());
     }
 
     /** The side with more machines goes on. */

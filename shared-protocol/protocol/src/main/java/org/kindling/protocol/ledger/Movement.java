@@ -15,8 +15,8 @@ import org.kindling.protocol.crypto.Hash;
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Movement(Address from, Address to, Amount amount, Purpose purpose, Optional<Hash> request) {
     /**
-     * The movements of a valid transaction, in their order. What a fork inherits comes from the sender, and an inherited
-     * debt goes to it; that key is no account of the books.
+     * The movements of a valid transaction, in their order. What a fork inherits comes from the sender, and an
+     * inherited debt goes to it; that key is no account of the books.
      */
     public static List<Movement> of(TransactionBody body) {
         Address sender = Address.of(body.sender());

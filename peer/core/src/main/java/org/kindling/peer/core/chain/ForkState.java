@@ -237,26 +237,12 @@ public final class ForkState {
                     known.forEach(this::takeKeys);
                     yield accounts().map(account -> kind.at(account, 0));
                 }
-                case STAKED, LEAVING -> {
-                    List<Address> bonds = new ArrayList<>();
-                    stakes.forEach((bond, stake) -> {
-                        if (stake.kind() == kind) {
-                            takeStake(bond, stake);
-                            bonds.add(bond);
-                        }
-                    });
-                    yield bonds.stream();
-                }
+                case STAKED, LEAVING -> takeStakes(kind);
                 case GUILT -> {
                     known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
                     yield known.stream().map(Bond::guilt);
                 }
-                case DEBT -> {
-                    accounts()
-                            .filter(account -> state.debt(account) > 0)
-                            .forEach(account -> debts.add(new Payment(account, Amount.of(state.debt(account)))));
-                    yield accounts().map(account -> kind.at(account, 0));
-                }
+                case DEBT -> takeDebts();
                 case TREASURY,
                         LIMIT,
                         DEFAULT_LIMIT,
@@ -269,10 +255,7 @@ public final class ForkState {
                         BOOKED,
                         COSIGNED -> entries.stream().map(Inheritance.Entry::address);
                 // Taken with the requests.
-                case REMOVALS ->
-                    known.stream()
-                            .flatMap(key -> IntStream.rangeClosed(0, state.removals(key) + 1)
-                                    .mapToObj(word -> kind.at(Address.of(key), word)));
+                case REMOVALS -> known.stream().flatMap(this::removals);
                 // These follow from the others.
                 case DEBTS, SUPPLY, STALL_CHANGED, STALL_IN_FORCE -> Stream.of(kind.at());
                 // Taken with the member.
@@ -291,13 +274,7 @@ public final class ForkState {
                 // These begin anew.
                 case PAUSED, PAUSE_BEGIN -> Stream.of(kind.at());
                 case DEADLINES -> Pauses.deadlineEntries().stream();
-                case PAUSED_BEFORE ->
-                    known.stream()
-                            .flatMap(key -> Stream.of(
-                                    EntryKind.ADMIN_SINCE.at(key),
-                                    EntryKind.NOTICE.at(key),
-                                    EntryKind.RECOVERY_DUE.at(Address.of(key), 0)))
-                            .map(entry -> kind.at(entry, 0));
+                case PAUSED_BEFORE -> known.stream().flatMap(this::times).map(entry -> kind.at(entry, 0));
                 case VERSION, RULE_CHANGES, BUSY, WOKEN, LOCKED, CLOCK, REGISTRY, ADMINS, RENEWALS, SHARED_USAGE ->
                     Stream.of(kind.at());
                 case USAGE -> known.stream().map(kind::at);
@@ -307,6 +284,37 @@ public final class ForkState {
 
         private Stream<Address> accounts() {
             return known.stream().map(Address::of);
+        }
+
+        private Stream<Address> removals(PublicKey key) {
+            return IntStream.rangeClosed(0, state.removals(key) + 1)
+                    .mapToObj(word -> EntryKind.REMOVALS.at(Address.of(key), word));
+        }
+
+        /** The entries whose times a pause moves. */
+        private Stream<Address> times(PublicKey key) {
+            return Stream.of(
+                    EntryKind.ADMIN_SINCE.at(key),
+                    EntryKind.NOTICE.at(key),
+                    EntryKind.RECOVERY_DUE.at(Address.of(key), 0));
+        }
+
+        private Stream<Address> takeDebts() {
+            accounts()
+                    .filter(account -> state.debt(account) > 0)
+                    .forEach(account -> debts.add(new Payment(account, Amount.of(state.debt(account)))));
+            return accounts().map(account -> EntryKind.DEBT.at(account, 0));
+        }
+
+        private Stream<Address> takeStakes(EntryKind kind) {
+            List<Address> bonds = new ArrayList<>();
+            stakes.forEach((bond, stake) -> {
+                if (stake.kind() == kind) {
+                    takeStake(bond, stake);
+                    bonds.add(bond);
+                }
+            });
+            return bonds.stream();
         }
 
         private void takeMember(PublicKey key) {

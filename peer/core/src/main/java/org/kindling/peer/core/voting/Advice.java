@@ -34,7 +34,7 @@ public final class Advice {
                 : remedies;
     }
 
-    /** From when on an exclusion takes effect if nothing becomes final, Unix time; 0 if the network has not chosen that. */
+    /** From when on an exclusion takes effect if nothing becomes final, Unix time; 0 without a chosen stall. */
     public static long exclusionMillis(PeerView view, long nowMillis) {
         StateView state = view::account;
         if (state.stallMillis() == 0) {

@@ -74,7 +74,7 @@ final class BooksHistoryTest {
         club.must(BEN, VOTE);
         assertThat(club.recover(FOUNDER, EVE)).isEmpty();
         club.grow(3);
-        club.sleep(Duration.ofDays(31));
+        club.skip(Duration.ofDays(31));
         club.remove(ANNA);
         return club;
     }

@@ -198,7 +198,7 @@ final class ClubFixture {
     }
 
     /** No block is made for so long. */
-    void sleep(Duration time) {
+    void skip(Duration time) {
         slot += time.toSeconds();
         chain.skip(time.toSeconds());
     }

@@ -139,7 +139,7 @@ final class CreditTest {
         SplittableRandom random = new SplittableRandom(seed);
         List<KeyPair> members = List.of(ANNA, BEN, CLEO);
         members.forEach(member -> club.answer(member, dues(member), Action.ACCEPT));
-        club.sleep(Duration.ofDays(366));
+        club.skip(Duration.ofDays(366));
         int included = 0;
 
         for (int block = 0; block < 15; block++) {

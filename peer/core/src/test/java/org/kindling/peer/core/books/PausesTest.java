@@ -50,10 +50,10 @@ final class PausesTest {
     void anObjectionCountsAlthoughTheValidatorsSleptUntilAfterTheDelay(long seconds) {
         ClubFixture club = recovering(THIRD, Duration.ofSeconds(seconds));
 
-        club.sleep(Duration.ofSeconds(2 * seconds));
+        club.skip(Duration.ofSeconds(2 * seconds));
         club.setKeys(ANNA, OWN, Duration.ZERO);
 
-        club.sleep(Duration.ofSeconds(2 * seconds));
+        club.skip(Duration.ofSeconds(2 * seconds));
         assertThat(club.signersOf(ANNA)).isEqualTo(OWN);
     }
 
@@ -61,7 +61,7 @@ final class PausesTest {
     void underVersion2TheDelayRunsOn() {
         ClubFixture club = recovering(new RuleSet(2, THIRD.idleMillis()), Duration.ofSeconds(40));
 
-        club.sleep(Duration.ofSeconds(80));
+        club.skip(Duration.ofSeconds(80));
 
         assertThat(club.signersOf(ANNA)).isEqualTo(OTHER);
     }
@@ -71,7 +71,7 @@ final class PausesTest {
         ClubFixture club = recovering(THIRD, Duration.ofDays(1));
         long before = leftMillis(club);
 
-        club.sleep(Duration.ofDays(30));
+        club.skip(Duration.ofDays(30));
 
         assertThat(before - leftMillis(club)).isBetween(THIRD.idleMillis(), THIRD.idleMillis() + 4_000);
     }
@@ -82,7 +82,7 @@ final class PausesTest {
         long due = club.state().clockMillis() + leftMillis(club);
         assertThat(BlockEnd.wakeMillis(club.spec(), club.state())).isEqualTo(due - 120_000);
 
-        club.sleep(Duration.ofDays(1));
+        club.skip(Duration.ofDays(1));
         assertThat(leftMillis(club)).isEqualTo(116_000);
         club.grow(115);
         assertThat(club.signersOf(ANNA)).isEqualTo(OWN);
@@ -124,7 +124,7 @@ final class PausesTest {
         assertThat(club.decide(EVE, Optional.of(MemberRole.ADMIN), /* isNotice= */ true))
                 .isEmpty();
 
-        club.sleep(Duration.ofDays(3));
+        club.skip(Duration.ofDays(3));
 
         assertThat(club.decide(EVE, Optional.empty(), /* isNotice= */ false)).contains(Fault.NOTICE_NEEDED);
     }
@@ -136,7 +136,7 @@ final class PausesTest {
         club.recover(CLEO, BEN);
         club.grow(10);
         long now = club.state().clockMillis();
-        club.sleep(Duration.ofDays(365));
+        club.skip(Duration.ofDays(365));
         club.grow();
 
         ClubFixture fork = club.fork(now);

@@ -46,7 +46,7 @@ final class RequestsTest {
     }
 
     private void pass(Duration time) {
-        club.sleep(time);
+        club.skip(time);
         club.grow();
     }
 

@@ -181,10 +181,10 @@ final class SettingsTest {
     void aChosenStallMustBeOverAndCannotBeShortenedDuringIt() {
         ClubFixture club = stalledAfterChoosing(Duration.ofDays(1));
         club.must(FOUNDER, Payload.Configure.of(Setting.STALL, 0));
-        club.sleep(Duration.ofHours(23));
+        club.skip(Duration.ofHours(23));
         assertThat(excludes(club)).isFalse();
 
-        club.sleep(Duration.ofHours(1));
+        club.skip(Duration.ofHours(1));
         assertThat(excludes(club)).isTrue();
 
         LedgerState followed = new LedgerState(

@@ -123,7 +123,7 @@ public record ClubEvent(Kind kind, int machine) {
         return OF_BOOKS.contains(kind);
     }
 
-    /** Any other event at any machine. Rationale for more of {@code heal}: otherwise most commands would meet a stall. */
+    /** Any other event at any machine. Rationale for more of {@code heal}: most commands would meet a stall. */
     static ClubEvent draw(SplittableRandom random) {
         int drawn = random.nextInt(GENERAL.size() + 2);
         return new ClubEvent(drawn < GENERAL.size() ? GENERAL.get(drawn) : Kind.HEAL, random.nextInt(MACHINES_MAX));

@@ -16,6 +16,7 @@ import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.payload.StakingRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
+import org.kindling.peer.core.chain.state.ForkBooks;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Check;

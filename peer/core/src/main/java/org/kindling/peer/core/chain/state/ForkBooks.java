@@ -1,4 +1,4 @@
-package org.kindling.peer.core.chain;
+package org.kindling.peer.core.chain.state;
 
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
 
 /** What the blocks of a network say about its books, and what a fork inherits of them. */
-final class ForkBooks {
+public final class ForkBooks {
     private final Map<Address, Request> requests = new TreeMap<>();
 
     /** Entries that a fork gets as they are. */
@@ -31,7 +31,7 @@ final class ForkBooks {
     /** The entries of settings for which there was a vote. */
     private final Set<Address> voted = new TreeSet<>();
 
-    void note(Transaction transaction) {
+    public void note(Transaction transaction) {
         Payload payload = transaction.body().payload();
         Payloads.requests(transaction.body()).forEach(request -> requests.put(StoredBooks.entry(request), request));
         Payloads.booking(payload)
@@ -39,7 +39,7 @@ final class ForkBooks {
                 .ifPresent(mark -> carried.add(EntryKind.BOOKED.at(transaction.sender(), mark)));
     }
 
-    void note(Payload.Configure vote) {
+    public void note(Payload.Configure vote) {
         Address entry = StoredSettings.entry(vote.setting(), vote.member());
         voted.add(entry);
         if (vote.setting() != Setting.TREASURY) {
@@ -47,28 +47,28 @@ final class ForkBooks {
         }
     }
 
-    void note(Payload.Cosign act, PublicKey signer) {
+    public void note(Payload.Cosign act, PublicKey signer) {
         act.answer().ifPresent(answer -> carried.add(StoredBooks.vote(answer.request(), signer)));
     }
 
-    void note(Inheritance.Books inherited) {
+    public void note(Inheritance.Books inherited) {
         inherited.entries().forEach(entry -> carried.add(entry.address()));
     }
 
     /** The entries of proposals, which end with the roles. */
-    Stream<Address> proposals(StateView state) {
+    public Stream<Address> proposals(StateView state) {
         return voted.stream().flatMap(entry -> StoredBytes.addresses(state, StoredSettings.proposalWords(entry)));
     }
 
     /** The requests that can still be paid. */
-    List<Request> alive(StateView state) {
+    public List<Request> alive(StateView state) {
         return requests.values().stream()
                 .filter(request -> state.progress(request).isAlive())
                 .toList();
     }
 
     /** The treasury, settings, used marks, and the progress of all requests. A fork counts removals anew. */
-    List<Inheritance.Entry> entries(StateView state) {
+    public List<Inheritance.Entry> entries(StateView state) {
         Map<Address, Long> values = new TreeMap<>();
         Stream.concat(carried.stream(), StoredBytes.addresses(state, EntryKind.TREASURY::at))
                 .forEach(entry -> values.put(entry, state.number(entry)));

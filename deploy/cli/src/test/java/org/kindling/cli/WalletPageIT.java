@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -37,6 +38,7 @@ import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Vote;
@@ -344,6 +346,20 @@ final class WalletPageIT {
         ben.sees("Verified");
         ben.preparePayment("Anna", "1", "begun on the phone");
         ben.tap("Pay 1.00 EUR");
+        ben.sees("You have signed");
+        Wallet founder = Wallet.open(Path.of(club.founder()));
+        KindlingClient laptop = KindlingClient.connect(club.me().directory());
+        Request begun = laptop.books()
+                .requests(Optional.empty(), /* isOnlyAlive= */ true)
+                .get(0)
+                .terms();
+        laptop.send(
+                founder,
+                new Payload.Cosign(founder.publicKey(), new Payload.Answer(begun, Payload.Answer.Action.ACCEPT)));
+        ben.isFinal("To Anna");
+        ben.tap("More", "Notarise a file");
+        ben.field("File").setInputFiles(minutes);
+        ben.tap("Continue", "Notarise it again");
         club.me()
                 .run(
                         "wallet cosign %s %s --wait final",

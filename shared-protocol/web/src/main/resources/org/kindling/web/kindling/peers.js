@@ -13,6 +13,7 @@ import {pause, unlessAborted, unreachable, within} from './waiting.js';
  */
 
 const PEERS_MAX = 16;
+const ATTEMPTS_MAX = 4;
 const ANSWER_MILLIS = 6_000;
 /** A peer writes to a stream every 10 seconds. */
 const SILENCE_MILLIS = 25_000;
@@ -112,7 +113,7 @@ export class Peer {
     for (let isRepeated = false; ; isRepeated = true) {
       const token = (this.#token ??= within(ANSWER_MILLIS, limit => this.#signIn(limit)));
       try {
-        return await this.#fetch(path, body, signal, await token);
+        return await this.#fetchPatiently(path, body, signal, await token);
       } catch (error) {
         const isForgotten = error instanceof KindlingError && error.status === 401;
         if (
@@ -125,6 +126,21 @@ export class Peer {
         )
           this.#token = undefined;
         if (!isForgotten || isRepeated) throw error;
+      }
+    }
+  }
+
+  /**
+   * A peer holds back its answer to a client that asks too much for a second, in which the allowance grows again.
+   * @type {(path: string, body: object | undefined, signal: AbortSignal, token: string) => Promise<Response>}
+   */
+  async #fetchPatiently(path, body, signal, token) {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#fetch(path, body, signal, token);
+      } catch (error) {
+        const isEarly = error instanceof KindlingError && error.code === 'too-many-requests';
+        if (!isEarly || attempt === ATTEMPTS_MAX) throw error;
       }
     }
   }

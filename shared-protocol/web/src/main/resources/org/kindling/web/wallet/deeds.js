@@ -29,12 +29,19 @@ export const purposeRows = ({kind, category, reference}) => [
   [t('reference'), reference]
 ];
 
+/** Without dates. @param {{purpose: Fields<'Purpose'>, schedule: Fields<'Schedule'>}} terms */
+export const termsText = ({purpose, schedule: {months}}) =>
+  [purposeText(purpose), months > 0 && frequency(months)].filter(Boolean).join(' · ');
+
+/** @param {number} months */
+const frequency = months => t(months === 1 ? 'monthly' : months === 3 ? 'quarterly' : 'yearly');
+
 /** @param {Fields<'Schedule'>} schedule */
 export function scheduleText(schedule) {
   const {firstDay, months, periods} = schedule;
   const [first, last] = [0, periods - 1].map(period => day(schedules.dateOf(schedule, period)));
   if (!months) return firstDay ? first : '';
-  return t('periods', {often: t(months === 1 ? 'monthly' : months === 3 ? 'quarterly' : 'yearly'), first, last});
+  return t('periods', {often: frequency(months), first, last});
 }
 
 /** @type {(wallet: Wallet, setting: string, value: number | undefined, member?: Uint8Array) => string} */
@@ -59,11 +66,11 @@ function requestDeed(wallet, account, {ask, answer}) {
       own || ask.shares.length === 1
         ? t('asksOne', {name, payer: wallet.label(addressOf(payer)), amount: wallet.amount(amount)})
         : t('asksMany', {name, count: ask.shares.length});
-    return {title, note: purposeText(ask.purpose)};
+    return {title, note: termsText(ask)};
   }
   const {request, action} = /** @type {Fields<'Answer'>} */ (answer);
   const parties = t('fromTo', {from: wallet.label(addressOf(request.payer)), to: wallet.label(request.payee)});
-  const note = [`${parties}: ${wallet.amount(request.amount)}`, purposeText(request.purpose)];
+  const note = [`${parties}: ${wallet.amount(request.amount)}`, termsText(request)];
   return {title: t(ANSWER_TEXTS[action], {name}), note: note.filter(Boolean).join(' · ')};
 }
 

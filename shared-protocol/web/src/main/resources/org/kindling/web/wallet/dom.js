@@ -72,7 +72,11 @@ async function act(control, action) {
 /** @type {(label: string, action: () => unknown, style?: string) => HTMLButtonElement} */
 export function button(label, action, style = '') {
   const element = h('button', {type: 'button', class: style}, label);
-  element.addEventListener('click', () => act(element, action));
+  element.addEventListener('click', tap => {
+    // The action may draw a confirmation before the window hears of this tap.
+    remember(tap);
+    act(element, action);
+  });
   return element;
 }
 
@@ -161,9 +165,12 @@ export function restart(screen) {
 /** Lets the present screen show new data. */
 export const changed = () => screens[screens.length - 1]?.onChange?.();
 
-addEventListener('click', tap => {
+/** @param {MouseEvent} tap */
+function remember(tap) {
   if (tap.detail > 0) lastTap = tap;
-});
+}
+
+addEventListener('click', remember);
 
 addEventListener('popstate', event => {
   if (event.state && screens.length > 1) {

@@ -105,11 +105,18 @@ function waitingLines(wallet) {
   ];
 }
 
-/** @type {(wallet: Wallet) => Child} */
-function treasuryCard(wallet) {
-  if (!wallet.treasury || !(wallet.signsForTreasury || wallet.isAdmin)) return false;
-  const show = button(t('treasury'), async () => open(await treasuryScreen(wallet)));
-  return wallet.isTreasury(wallet.account) ? show : h('section', {class: 'card stack club'}, totalsLines(wallet), show);
+/**
+ * Draws a part anew only after its own change, so that no button is replaced under a finger.
+ * @type {(element: HTMLElement, draw: () => Child[]) => (state: unknown) => void}
+ */
+function part(element, draw) {
+  let shown = '';
+  return state => {
+    if (JSON.stringify(state) === shown) return;
+    shown = JSON.stringify(state);
+    fill(element, ...draw());
+    element.hidden = !element.childElementCount;
+  };
 }
 
 /** @type {(wallet: Wallet) => {text: string, style: string}} */
@@ -142,6 +149,11 @@ export function homeScreen(wallet, onSwitch) {
     button(t('more'), () => open(moreScreen(wallet, onSwitch)))
   );
   const warning = h('div', {class: 'stack'});
+  const showWarning = part(warning, () => [...objections(wallet), ...waitingLines(wallet)]);
+  const total = h('div', {});
+  const showTotal = part(total, () => [wallet.treasury && !wallet.isTreasury(wallet.account) && totalsLines(wallet)]);
+  const toTreasury = button(t('treasury'), () => open(treasuryScreen(wallet)));
+  const club = h('section', {}, total, toTreasury);
   const lines = h('ul', {class: 'list'});
   const empty = p(t('nothingYet'), 'quiet');
   const older = button(t('showOlder'), () => wallet.loadOlder());
@@ -157,21 +169,24 @@ export function homeScreen(wallet, onSwitch) {
     fill(balance, amount);
     balance.classList.toggle('bad', (proven?.units ?? 0) < 0);
     state.className = style;
+    const names = members.map(member => [member.name, member.role, member.isMachine]);
+    const periods = [proven, books?.control?.standing].map(each => [each?.recoveryDue, each?.isRecovering]);
+    showWarning([periods, proven?.noticeDue, books?.isProposed, wallet.accounts, waiting(wallet), names]);
+    club.hidden = !wallet.treasury || !(wallet.signsForTreasury || wallet.isAdmin);
+    if (!club.hidden) showTotal([books?.treasury]);
+    club.className = club.hidden || total.hidden ? 'stack' : 'card stack club';
     const {history} = wallet;
     // Drawn anew only after a change, so that a keyboard or a screen reader keeps its place.
     const content = JSON.stringify([
       outbox.map(entry => [entry.ticket, progress(wallet, entry), entry.id, entry.isHidden, entry.isCopied]),
       history.map(each => each.id),
-      members.map(member => [member.name, member.role, member.isMachine]),
-      [proven?.recoveryDue, proven?.isRecovering, proven?.noticeDue, proven?.role],
-      [books, waiting(wallet), wallet.reported],
+      names,
+      [books?.treasury?.key, wallet.reported],
       !wallet.failure
     ]);
     older.hidden = !wallet.older;
     if (content === shown) return;
     shown = content;
-    fill(warning, ...objections(wallet), ...waitingLines(wallet), treasuryCard(wallet));
-    warning.hidden = !warning.childElementCount;
     const finalLines = history.map(each => {
       const body = decode('Body', fromBase64(each.body));
       const receipt = button(
@@ -201,6 +216,7 @@ export function homeScreen(wallet, onSwitch) {
       // The status changes its height by itself; above the buttons it would move them away from under a finger.
       h('section', {class: 'card stack'}, h('div', {}, owner, balance, credit), actions, state),
       warning,
+      club,
       h('h2', {}, t('history')),
       lines,
       empty,

@@ -14,7 +14,7 @@ import {
   transactionOf
 } from '../kindling/index.js';
 import {askScreen, orderScreen} from './asking.js';
-import {purposeRows, purposeText, scheduleText} from './deeds.js';
+import {purposeRows, purposeText, scheduleText, termsText} from './deeds.js';
 import {button, confirmation, facts, folded, h, open, p} from './dom.js';
 import {actingFor, reviewScreen} from './fields.js';
 import {day, t} from './language.js';
@@ -64,7 +64,9 @@ export function requestLine(wallet, request, account) {
       : wallet.isOwn(payer)
         ? t('toName', {name: wallet.label(payee)})
         : t('fromTo', {from: wallet.label(addressOf(payer)), to: wallet.label(payee)});
-  const note = [purposeText(purpose), schedule.months > 0 && scheduleText(schedule)].filter(Boolean).join(' · ');
+  const note = termsText({purpose, schedule});
+  const isToAnswer = hex(payer) === hex(account) && request.state === 'open' && !request.cosigned.length;
+  const state = isToAnswer && !schedule.months ? t('payOrDecline') : stateText(wallet, request);
   const show = () => open(requestScreen(wallet, request, account));
   return h(
     'li',
@@ -72,7 +74,7 @@ export function requestLine(wallet, request, account) {
     h('strong', {}, title),
     h('strong', {}, wallet.amount(amount)),
     note && p(note),
-    button(`${stateText(wallet, request)} ›`, show, request.arrears ? 'plain bad' : 'plain')
+    button(`${state} ›`, show, request.arrears ? 'plain bad' : 'plain')
   );
 }
 
@@ -140,7 +142,7 @@ function requestScreen(wallet, request, account) {
       ? t('agree')
       : t('payAmount', {amount: wallet.amount(amount)});
   return {
-    title: isOrder ? t('order') : t('request'),
+    title: t(payloads.KINDS[purpose.kind] === 'dues' ? 'kindDues' : isOrder ? 'order' : 'request'),
     content: [
       actingFor(wallet, account),
       p(wallet.amount(amount), 'amount'),

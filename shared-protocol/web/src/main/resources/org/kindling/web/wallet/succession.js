@@ -86,8 +86,10 @@ export function handOverScreen(wallet) {
     const {signers, recoveryMillis} = await keysOf(wallet.client, account);
     const keys = [...new Set([...signers.keys.map(hex).filter(each => each !== own), key])];
     demand(keys.length >= signers.needed, t('signsAlready', {name: nameOf(wallet, member)}));
+    // A role belongs to the first key, which may have been replaced because it was stolen.
+    const lacksRole = key === member.key && !isAdmin(wallet, key);
     const promotion =
-      wallet.isAdmin && !isAdmin(wallet, key) && (await decision(wallet, {member: fromHex(key), role: ROLES.admin}));
+      wallet.isAdmin && lacksRole && (await decision(wallet, {member: fromHex(key), role: ROLES.admin}));
     const isPromoted = promotion && promotion.missing <= 0;
     const action = async () => {
       if (isPromoted) await wallet.send({memberChange: promotion.change}, wallet.key.publicKey);
@@ -99,10 +101,10 @@ export function handOverScreen(wallet) {
         account,
         rows: [
           [t('successor'), nameOf(wallet, member)],
-          [t('whoSigns'), t('someOf', {count: signers.needed, keys: names(wallet, keys)})],
+          [t('whoSigns'), keys.length > 1 && t('someOf', {count: signers.needed, keys: names(wallet, keys)})],
           [t('role'), isPromoted && t('roleAdmin')]
         ],
-        notes: [p(t('handOverWarning'), 'bad'), !isPromoted && !isAdmin(wallet, key) && p(t('promoteLater'))],
+        notes: [p(t('handOverWarning'), 'bad'), lacksRole && !isPromoted && p(t('promoteLater'))],
         label: t('handOver'),
         action
       })

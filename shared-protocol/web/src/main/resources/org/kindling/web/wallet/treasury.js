@@ -37,14 +37,15 @@ export function totalsLines(wallet) {
   return h('div', {}, p(heading, 'quiet'), p(amount, 'total'), note && p(note, 'quiet'));
 }
 
-/** For its signers, and for administrators. @type {(wallet: Wallet) => Promise<Screen>} */
-export async function treasuryScreen(wallet) {
-  await wallet.loadMembers();
+/** For its signers, and for administrators. @type {(wallet: Wallet) => Screen} */
+export function treasuryScreen(wallet) {
+  // Without a connection the stored names serve.
+  const loaded = wallet.loadMembers().catch(() => undefined);
   const treasury = present(wallet.treasury);
   const card = h('section', {class: 'card club'});
   const {signsForTreasury: signs, isAdmin} = wallet;
   /** @type {(label: string, screen: () => Screen | Promise<Screen>, style?: string) => HTMLElement} */
-  const to = (label, screen, style) => button(label, async () => open(await screen()), style);
+  const to = (label, screen, style) => button(label, async () => open(await loaded.then(screen)), style);
   const isPrivate = wallet.client.charter.rules.membership?.access === PRIVATE_ACCESS;
   return {
     title: t('treasury'),

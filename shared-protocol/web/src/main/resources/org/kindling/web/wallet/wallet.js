@@ -315,7 +315,6 @@ export class Wallet {
         for await (const transaction of this.client.watch({addresses, after, signal: stream.signal})) {
           // The history shows what concerns the own account; a peer's list tells that.
           if (addresses.length === 1) await this.#keep([transaction]);
-          else this.#membersMillis = 0;
           this.refresh();
         }
       } catch {

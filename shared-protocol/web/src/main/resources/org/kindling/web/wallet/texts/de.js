@@ -427,6 +427,7 @@ export default {
   stateDeclined: 'Abgelehnt',
   stateWithdrawn: 'Zurückgezogen',
   stateStopped: 'Beendet',
+  payOrDecline: 'Zahlen oder ablehnen',
   notAgreed: 'Noch nicht zugestimmt',
   amountDue: '{amount} fällig',
   waitsForSignature: 'Braucht eine weitere Unterschrift',

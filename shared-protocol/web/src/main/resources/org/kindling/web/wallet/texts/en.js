@@ -409,6 +409,7 @@ export default {
   stateDeclined: 'Declined',
   stateWithdrawn: 'Withdrawn',
   stateStopped: 'Stopped',
+  payOrDecline: 'Pay or decline',
   notAgreed: 'Not agreed yet',
   amountDue: '{amount} due',
   waitsForSignature: 'Needs another signature',

@@ -417,6 +417,7 @@ export default {
   stateDeclined: 'Rechazado',
   stateWithdrawn: 'Retirado',
   stateStopped: 'Detenido',
+  payOrDecline: 'Pagar o rechazar',
   notAgreed: 'Aún sin aceptar',
   amountDue: '{amount} pendientes',
   waitsForSignature: 'Falta otra firma',

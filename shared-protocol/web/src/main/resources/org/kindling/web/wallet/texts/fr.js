@@ -423,6 +423,7 @@ export default {
   stateDeclined: 'Refusé',
   stateWithdrawn: 'Retiré',
   stateStopped: 'Arrêté',
+  payOrDecline: 'Payer ou refuser',
   notAgreed: 'Pas encore accepté',
   amountDue: '{amount} dus',
   waitsForSignature: 'Il manque une signature',

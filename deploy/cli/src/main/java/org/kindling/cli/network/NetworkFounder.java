@@ -22,6 +22,7 @@ import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Voting;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -130,7 +131,9 @@ public final class NetworkFounder {
             founder.rules.forClub(club.rules());
             founder.reward = 0;
             founder.invite.through(club.trackers());
-            founder.unit = club.unit().forClub();
+            founder.unit = club.rules() == RuleSet.FIRST.version()
+                    ? club.unit()
+                    : club.unit().forClub();
             founder.found(club.name(), club.out(), admins, options);
         });
     }

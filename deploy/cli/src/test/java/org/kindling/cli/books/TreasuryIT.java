@@ -235,6 +235,13 @@ final class TreasuryIT {
             club.play("admin@me$ network set --stall 1d --wait final");
             club.join("Anna");
             club.play("admin@me$ member promote Anna --role validator --wait final");
+            Patience.until(
+                    "both validators count",
+                    () -> club.me()
+                            .read("/v1/finality")
+                            .path("voters")
+                            .findValuesAsText("part")
+                            .equals(List.of("present", "present")));
             club.peer("Anna").stop();
             club.me().awaitStall();
 

@@ -40,10 +40,13 @@ export function moreScreen(wallet, onSwitch) {
   const hasMembers = hasBooks && Boolean(wallet.client.charter.rules.membership);
   /** @param {boolean} areOrders */
   const showRequests = async areOrders => open(await requestsScreen(wallet, wallet.account, areOrders));
+  const treasurer = button(t('treasurer'), async () => open(await treasurerScreen(wallet)), 'main');
   return {
     title: t('more'),
+    // The role may be proven a moment after the join.
+    onChange: () => (treasurer.hidden = !wallet.isAdmin),
     content: [
-      wallet.isAdmin && button(t('treasurer'), async () => open(await treasurerScreen(wallet)), 'main'),
+      treasurer,
       hasMembers &&
         wallet.isAdmin &&
         !wallet.treasury &&

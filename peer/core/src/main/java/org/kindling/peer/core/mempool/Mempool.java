@@ -386,7 +386,9 @@ public final class Mempool {
         }
         abandoned.forEach(block -> collectAccounts(block, accounts));
         included.forEach(id -> Optional.ofNullable(index.byId().get(id)).ifPresent(index::remove));
-        accounts.addAll(state.has(Feature.BOOKS) ? index.bySender().keySet() : Set.of());
+        if (state.has(Feature.BOOKS)) {
+            accounts.addAll(index.bySender().keySet());
+        }
         accounts.forEach(sender -> index.follow(sender, state.account(sender)));
         int restored = 0;
         for (Block block : abandoned) {

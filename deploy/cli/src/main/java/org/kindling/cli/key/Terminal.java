@@ -70,7 +70,8 @@ public final class Terminal {
 
     /** As {@link #agrees}, but false without a terminal. */
     public static boolean confirms(String question) {
-        return agrees(question) && System.console() != null;
+        System.setProperty("jdk.console", "java.base");
+        return new Terminal(System.console(), /* hasStty= */ false).console != null && agrees(question);
     }
 
     private static boolean hasStty() {

@@ -144,7 +144,7 @@ public final class DuesCommand {
         @Mixin
         private PeerOption peer;
 
-        private record Output(List<Reminder> reminders) {}
+        private record Reminders(List<Reminder> reminders) {}
 
         private record Reminder(String address, long arrears, String text) {}
 
@@ -173,7 +173,7 @@ public final class DuesCommand {
                                                 names.stream().map(club::key).toList())));
             }
             if (printer.isJson() || !all.isEmpty()) {
-                printer.result(new Output(all), all.stream().map(Reminder::text).collect(Collectors.joining("\n\n")));
+                printer.result(new Reminders(all), all.stream().map(Reminder::text).collect(Collectors.joining("\n\n")));
             }
         }
 

@@ -454,7 +454,7 @@ public final class Bookkeeper {
     }
 
     private long anyUnits() {
-        return 1 + random.nextInt(UNITS_MAX);
+        return 1L + random.nextInt(UNITS_MAX);
     }
 
     private Schedule anySchedule() {

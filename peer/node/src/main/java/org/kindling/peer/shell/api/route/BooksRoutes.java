@@ -43,11 +43,10 @@ public final class BooksRoutes {
 
     public Future<SettingAnswer> setting(RoutingContext context, Visibility visibility) {
         List<String> names = Arrays.stream(Setting.values()).map(Slug::of).toList();
-        int position = names.indexOf(context.pathParam("name"));
-        if (position < 0) {
-            throw Parameters.bad("name", "the settings are " + String.join(", ", names));
-        }
-        Setting setting = Setting.values()[position];
+        Setting setting = Arrays.stream(Setting.values())
+                .filter(known -> Slug.of(known).equals(context.pathParam("name")))
+                .findFirst()
+                .orElseThrow(() -> Parameters.bad("name", "the settings are " + String.join(", ", names)));
         Optional<PublicKey> member =
                 Parameters.hashes(context, "member", 1).stream().findFirst().map(key -> new PublicKey(key.bytes()));
         if (member.isEmpty() && setting == Setting.TREASURY) {

@@ -140,6 +140,7 @@ public enum Fault {
     UNKNOWN_REQUEST(Blame.NONE, "a request that the ledger does not know"),
     REQUEST_CLOSED(Blame.NONE, "a request that was answered or ended before"),
     NOT_A_PARTY(Blame.NONE, "an answer to a request that only the other side can give"),
+    NO_SUCH_DEBT(Blame.NONE, "a write-off of more than is owed"),
     NOT_DUE(Blame.NONE, "a claim for periods that are not the next due ones"),
     SIGNER_REMOVED(Blame.NONE, "a transaction of the treasury or a shared account that a removed member has signed"),
 

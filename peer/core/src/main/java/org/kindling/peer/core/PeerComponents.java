@@ -139,6 +139,7 @@ final class PeerComponents {
     /** A proof of guilt may be known here alone, so only a peer that can include it expects a block for it. */
     private boolean hasMoreThanTransactions() {
         return rules.due().isPresent()
+                || rules.needsVotes()
                 || (!finality.guilt().isEmpty() || chain.isTied())
                         && chain.votesInBlocks().mayPropose(setup.validator().publicKey());
     }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /**
@@ -21,7 +22,11 @@ public record BookingSummary(
                 .map(purpose -> new BookingSummary(
                         BookingKind.of(purpose.kind()),
                         Optional.of(purpose.category()).filter(text -> !text.isEmpty()),
-                        Payloads.booking(payload).flatMap(Payload.Booking::corrects),
+                        Payloads.booking(payload)
+                                .flatMap(Payload.Booking::corrects)
+                                .or(() -> Payloads.requests(body).stream()
+                                        .findFirst()
+                                        .flatMap(Request::corrects)),
                         Optional.of(Payloads.requests(body))
                                 .filter(requests -> requests.size() == 1)
                                 .map(requests -> requests.get(0).id())));

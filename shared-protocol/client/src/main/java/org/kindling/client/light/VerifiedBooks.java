@@ -115,20 +115,19 @@ public final class VerifiedBooks {
                 .map(terms -> new Claim(terms, Progress.of(number(entries, entry(terms)))))
                 .filter(claim -> claim.progress().stage() != Progress.Stage.NONE)
                 .toList();
-        Map<Address, Account> removals = client.accounts(stored.stream()
-                .filter(VerifiedBooks::isAgreed)
-                .map(VerifiedBooks::removal)
-                .distinct()
-                .toList());
+        List<Address> stoppers =
+                stored.stream().flatMap(VerifiedBooks::stoppers).distinct().toList();
+        Map<Address, Account> removals = new LinkedHashMap<>();
+        for (int from = 0; from < stoppers.size(); from += PAGE) {
+            removals.putAll(client.accounts(stoppers.subList(from, Math.min(stoppers.size(), from + PAGE))));
+        }
         return stored.stream()
-                .map(claim -> {
-                    long removedMillis = isAgreed(claim) ? number(removals, removal(claim)) : 0;
-                    return removedMillis == 0
-                            ? claim
-                            : new Claim(
-                                    claim.terms(),
-                                    claim.progress().stopped(claim.terms().schedule(), removedMillis));
-                })
+                .map(claim -> new Claim(
+                        claim.terms(),
+                        claim.progress()
+                                .afterRemovals(
+                                        claim.terms().schedule(),
+                                        stoppers(claim).mapToLong(entry -> number(removals, entry)))))
                 .toList();
     }
 
@@ -136,13 +135,8 @@ public final class VerifiedBooks {
         return EntryKind.REQUEST.at(request.from(), request.id());
     }
 
-    private static boolean isAgreed(Claim claim) {
-        return claim.progress().stage() == Progress.Stage.AGREED;
-    }
-
-    /** The entry with the time of the removal that stops an order. */
-    private static Address removal(Claim claim) {
-        return EntryKind.REMOVALS.at(claim.terms().from(), claim.progress().removals() + 1);
+    private static Stream<Address> stoppers(Claim claim) {
+        return EntryKind.stoppers(claim.terms(), claim.progress()).stream();
     }
 
     private static long number(Map<Address, Account> proven, Address entry) {

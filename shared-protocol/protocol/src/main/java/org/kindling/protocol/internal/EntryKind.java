@@ -2,11 +2,14 @@ package org.kindling.protocol.internal;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
 
 /**
  * The catalogue of what the state holds besides accounts. An entry is a number in the nonce of an address without a
@@ -169,6 +172,15 @@ public enum EntryKind {
     /** The mark of the vote of a signer for a request. */
     public static Hash vote(Hash request, PublicKey signer) {
         return Hash.tagged(Domain.BOOKS, new byte[] {(byte) 253}, request.toArray(), signer.toArray());
+    }
+
+    /** The entries with the times of the removals that stop an agreed request; none for any other. */
+    public static List<Address> stoppers(Request request, Progress stored) {
+        return stored.stage() == Progress.Stage.AGREED
+                ? List.of(
+                        REMOVALS.at(request.from(), stored.payerRemovals() + 1),
+                        REMOVALS.at(request.payee(), stored.payeeRemovals() + 1))
+                : List.of();
     }
 
     public Scope scope() {

@@ -142,6 +142,8 @@ final class BooksCodec {
                 .setPurpose(toSchema(request.purpose()))
                 .setSchedule(toSchema(request.schedule()))
                 .setSerial(request.serial())
+                .setCorrects(request.corrects().map(id -> schema(id.bytes())).orElse(ByteString.EMPTY))
+                .setOnce(request.once().map(mark -> schema(mark.bytes())).orElse(ByteString.EMPTY))
                 .build();
     }
 
@@ -152,7 +154,9 @@ final class BooksCodec {
                 Amount.of(in.getAmount()),
                 purpose(in.getPurpose()),
                 schedule(in.getSchedule()),
-                in.getSerial());
+                in.getSerial(),
+                hash(in.getCorrects()),
+                hash(in.getOnce()));
     }
 
     private static PurposeMessage toSchema(Purpose purpose) {

@@ -1,19 +1,22 @@
 package org.kindling.protocol.ledger;
 
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
  * What has become of a {@link Request}.
  *
  * @param paid how many periods are paid
  * @param periods how many are to be paid at most; fewer than in its schedule once it is stopped
- * @param removals how often the payer had been removed when it agreed. The next removal stops the order
+ * @param removals how often the payer had been removed when it agreed, plus 256 times the same of the payee. The next removal of either stops the order
  */
 public record Progress(Stage stage, int paid, int periods, int removals) {
     /** Of a request that the ledger does not know. */
     public static final Progress NONE = new Progress(Stage.NONE, 0, 0, 0);
 
     private static final int STAGES = 8;
+    private static final int REMOVALS = 256;
     private static final int COUNTS = 2_048;
 
     /** The state stores the position in this list. */
@@ -33,6 +36,25 @@ public record Progress(Stage stage, int paid, int periods, int removals) {
         WITHDRAWN,
         /** No further periods begin; arrears stay due. */
         STOPPED
+    }
+
+    /** Of a request to which the payer has just agreed, after so many removals of each party. */
+    public static Progress agreed(Schedule schedule, int ofPayer, int ofPayee) {
+        return new Progress(Stage.AGREED, 0, schedule.periods(), ofPayer + REMOVALS * ofPayee);
+    }
+
+    public int payerRemovals() {
+        return removals % REMOVALS;
+    }
+
+    public int payeeRemovals() {
+        return removals / REMOVALS;
+    }
+
+    /** Stopped at the earliest of these times of removals; 0 is none. */
+    public Progress afterRemovals(Schedule schedule, LongStream millis) {
+        OptionalLong first = millis.filter(time -> time > 0).min();
+        return first.isPresent() ? stopped(schedule, first.getAsLong()) : this;
     }
 
     /** The meaning of the number in the state. */

@@ -1,5 +1,6 @@
 package org.kindling.protocol.ledger;
 
+import java.util.Optional;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.MalformedException;
@@ -17,8 +18,19 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param payer the first key of the account that pays
  * @param amount for each period
  * @param serial tells equal requests apart. A random one also keeps others from guessing the id
+ * @param corrects as in a booking, which one of several signers has begun as this request
+ * @param once likewise; the payer uses the mark when it agrees or pays
  */
-public record Request(PublicKey payer, Address payee, Amount amount, Purpose purpose, Schedule schedule, long serial) {
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record Request(
+        PublicKey payer,
+        Address payee,
+        Amount amount,
+        Purpose purpose,
+        Schedule schedule,
+        long serial,
+        Optional<Hash> corrects,
+        Optional<Hash> once) {
     private static final byte[] ID = {0};
     private static final byte[] COLLECTOR = {(byte) 255};
 
@@ -27,6 +39,29 @@ public record Request(PublicKey payer, Address payee, Amount amount, Purpose pur
         Check.argument(
                 amount.units() <= Amount.MAX_UNITS / schedule.periods(), "all periods together exceed %s", Amount.MAX);
         ExactNumber.require(serial, "serial");
+        Check.argument(
+                !schedule.isRecurring() || corrects.isEmpty() && once.isEmpty(),
+                "an order has no mark, and corrects nothing");
+    }
+
+    /** One that stands for no booking. */
+    public Request(PublicKey payer, Address payee, Amount amount, Purpose purpose, Schedule schedule, long serial) {
+        this(payer, payee, amount, purpose, schedule, serial, Optional.empty(), Optional.empty());
+    }
+
+    /** The request with which one of several signers begins a booking that has one payment. */
+    public static Request of(PublicKey payer, Payload.Booking booking, long serial) {
+        Check.argument(booking.payments().size() == 1, "a request has one payee");
+        Payment payment = booking.payments().get(0);
+        return new Request(
+                payer,
+                payment.to(),
+                payment.amount(),
+                booking.purpose(),
+                Schedule.ONCE,
+                serial,
+                booking.corrects(),
+                booking.once());
     }
 
     /**

@@ -15,6 +15,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -45,8 +46,10 @@ public final class Claims {
         for (Due due : late) {
             Request order = due.order();
             long left = funds.computeIfAbsent(order.payer(), payer -> state.funds(payer) - committed(view, order));
+            long most =
+                    order.purpose().kind() == Purpose.Kind.WRITE_OFF ? Math.min(left, state.debt(order.payee())) : left;
             int periods =
-                    (int) Math.min(due.periods(clock), left / order.amount().units());
+                    (int) Math.min(due.periods(clock), most / order.amount().units());
             if (periods > 0 && claims.size() < AT_ONCE_MAX) {
                 funds.put(order.payer(), left - order.times(periods).units());
                 Transaction claim =

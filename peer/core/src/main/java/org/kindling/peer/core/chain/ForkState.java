@@ -288,7 +288,7 @@ public final class ForkState {
         }
 
         private Stream<Address> removals(PublicKey key) {
-            return IntStream.rangeClosed(0, state.removals(key) + 1)
+            return IntStream.rangeClosed(0, state.removals(Address.of(key)) + 1)
                     .mapToObj(word -> EntryKind.REMOVALS.at(Address.of(key), word));
         }
 

@@ -146,7 +146,7 @@ public final class Mempool {
             return Optional.empty();
         }
         StakesInBlock after = new StakesInBlock(payloads, state, next, Integer.MAX_VALUE);
-        index.queue(entry).between(-1, entry.nonce()).forEach(earlier -> after.take(earlier.transaction()));
+        index.queue(entry).between(-1, entry.nonce()).forEach(earlier -> after.takePaid(earlier.transaction()));
         return after.fault(entry.transaction());
     }
 

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.RuleFact;
 import org.kindling.peer.boundary.RuleStatus;
@@ -64,6 +65,8 @@ public final class RuleHandler {
     private List<RuleChange> current = List.of();
     private Optional<RuleChange> due = Optional.empty();
     private Hash reviewedHead = Hash.ZERO;
+    private RuleChange.@Nullable Content wokenFor;
+    private Hash wokenHead = Hash.ZERO;
     private boolean hasNews;
     private boolean isUnsaved;
     private long sentMillis;
@@ -184,7 +187,31 @@ public final class RuleHandler {
                 .filter(change ->
                         isKnown(change) && isPossible(change) && deciders.waitOf(change) == RuleStatus.Wait.BLOCK)
                 .findFirst();
+        current.stream()
+                .filter(change -> !change.content().equals(wokenFor) && lacksOnlyVotes(change, state))
+                .findFirst()
+                .ifPresent(change -> {
+                    wokenFor = change.content();
+                    wokenHead = chain.headHeader().id();
+                });
         reviewedHead = chain.headHeader().id();
+    }
+
+    private boolean lacksOnlyVotes(RuleChange change, LedgerState state) {
+        return active().isAllFinal(state.votes())
+                && isKnown(change)
+                && isPossible(change)
+                && deciders.waitOf(change) == RuleStatus.Wait.VALIDATORS
+                && rules.isReady(change, state);
+    }
+
+    /**
+     * Whether a rest must end, once for each upgrade. Rationale: the first block after a break may have only old votes,
+     * which do not show that the ready validators run.
+     */
+    public boolean needsVotes() {
+        review();
+        return wokenHead.equals(chain.headHeader().id());
     }
 
     private void signReady(RuleChange change) {

@@ -81,6 +81,7 @@ public final class OwnTransactions {
             Fault.INVITATION_WITHDRAWN,
             Fault.ALREADY_BOOKED,
             Fault.REQUEST_CLOSED,
+            Fault.NO_SUCH_DEBT,
             Fault.TREASURY_NAMED);
 
     private static final long NOT_VOID = Long.MAX_VALUE;

@@ -40,8 +40,20 @@ import org.kindling.protocol.ledger.Setting;
 final class CreditTest {
     private final ClubFixture club = new ClubFixture();
 
+    @Test
+    void onlyWhatIsOwedIsWrittenOff() {
+        club.limit(ANNA, 50);
+        club.must(ANNA, booking(BEN, 20, Kind.PAYMENT));
+
+        assertThat(club.send(BEN, booking(ANNA, 20, Kind.WRITE_OFF))).contains(Fault.WRONG_DIRECTION);
+        assertThat(club.send(FOUNDER, booking(ANNA, 21, Kind.WRITE_OFF))).contains(Fault.NO_SUCH_DEBT);
+        assertThat(club.send(FOUNDER, booking(ANNA, 20, Kind.WRITE_OFF))).isEmpty();
+        assertThat(club.send(FOUNDER, booking(ANNA, 1, Kind.WRITE_OFF))).contains(Fault.NO_SUCH_DEBT);
+        assertThat(club.shown(ANNA)).isZero();
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"DEPOSIT", "EXPENSE", "WRITE_OFF"})
+    @EnumSource(names = {"DEPOSIT", "EXPENSE"})
     void onlyTheTreasuryIssuesUnits(Kind kind) {
         assertThat(club.send(FOUNDER, booking(ANNA, 50, kind))).isEmpty();
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
@@ -135,6 +136,17 @@ final class RequestsTest {
     }
 
     @Test
+    void anOrderStopsWhenItsPayeeIsRemoved() {
+        Request rent = new Request(ANNA.publicKey(), address(BEN), DUES.amount(), Purpose.NONE, DUES.schedule(), 0);
+        club.answer(ANNA, rent, Action.ACCEPT);
+        club.remove(BEN);
+        pass(MONTH);
+
+        assertThat(club.collect(rent, 0, 2)).contains(Fault.NOT_DUE);
+        assertThat(club.fork().state().progress(rent).periods()).isEqualTo(1);
+    }
+
+    @Test
     void aFormerMemberConsentsToNothingUntilItReturns() {
         club.remove(ANNA);
         assertThat(club.answer(ANNA, DUES, Action.ACCEPT)).contains(Fault.NOT_A_MEMBER);
@@ -179,6 +191,50 @@ final class RequestsTest {
 
         assertThat(cosign(CLEO, expense, Action.ACCEPT)).contains(Fault.REQUEST_CLOSED);
         assertThat(club.shown(EVE)).isEqualTo(70);
+    }
+
+    private static Payload.Booking marked(int mark) {
+        return Payload.Booking.to(address(EVE), Amount.of(5), Purpose.of(Kind.DEPOSIT, ""))
+                .onlyOnce(Hash.sha256(new byte[] {(byte) mark}));
+    }
+
+    @Test
+    void aMarkIsUsedOnceByBookingsAndVotesTogetherAndInAFork() {
+        club.must(FOUNDER, marked(1));
+        shareTreasuryAndBegin(70);
+        Request first = Request.of(FOUNDER.publicKey(), marked(2), 0);
+        Request rival = Request.of(FOUNDER.publicKey(), marked(2), 1);
+
+        assertThat(cosign(ANNA, Request.of(FOUNDER.publicKey(), marked(1), 0), Action.ACCEPT))
+                .contains(Fault.ALREADY_BOOKED);
+        assertThat(cosign(ANNA, first, Action.ACCEPT)).isEmpty();
+        assertThat(cosign(BEN, rival, Action.ACCEPT)).isEmpty();
+        assertThat(cosign(BEN, first, Action.ACCEPT)).isEmpty();
+        assertThat(cosign(ANNA, rival, Action.ACCEPT)).contains(Fault.ALREADY_BOOKED);
+        assertThat(club.collect(first, 0, 1)).isEmpty();
+        assertThat(club.fork().state().isBooked(address(FOUNDER), first.once().orElseThrow()))
+                .isTrue();
+    }
+
+    @Test
+    void aWriteOffThatWasRepaidMeanwhileIsNotCollectedAndCanBeDeclined() {
+        club.limit(BEN, 50);
+        club.must(BEN, Payload.Transfer.to(address(CLEO), Amount.of(20)));
+        shareTreasuryAndBegin(70);
+        Hash mark = Hash.sha256(new byte[0]);
+        Request writeOff = Request.of(
+                FOUNDER.publicKey(),
+                Payload.Booking.to(address(BEN), Amount.of(20), Purpose.of(Kind.WRITE_OFF, ""))
+                        .onlyOnce(mark),
+                0);
+        assertThat(cosign(ANNA, writeOff, Action.ACCEPT)).isEmpty();
+        assertThat(cosign(CLEO, writeOff, Action.ACCEPT)).isEmpty();
+
+        club.must(CLEO, Payload.Transfer.to(address(BEN), Amount.of(1)));
+
+        assertThat(club.collect(writeOff, 0, 1)).contains(Fault.NO_SUCH_DEBT);
+        assertThat(cosign(ANNA, writeOff, Action.DECLINE)).isEmpty();
+        assertThat(club.state().isBooked(address(FOUNDER), mark)).isFalse();
     }
 
     @Test

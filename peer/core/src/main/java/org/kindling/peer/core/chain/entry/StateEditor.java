@@ -134,10 +134,14 @@ public interface StateEditor extends StateView {
 
     /** From now on, what is due of this request can be collected. */
     default void agree(Request request) {
-        setProgress(
-                request,
-                new Progress(Progress.Stage.AGREED, 0, request.schedule().periods(), removals(request.payer())));
+        setProgress(request, Progress.agreed(request.schedule(), removals(request.from()), removals(request.payee())));
+        setBooked(request, true);
         setNumber(EntryKind.REQUESTS.at(), orders() + 1);
+    }
+
+    /** Uses or frees the mark of a request, if it has one. */
+    default void setBooked(Request request, boolean isBooked) {
+        request.once().ifPresent(mark -> setNumber(EntryKind.BOOKED.at(request.from(), mark), isBooked ? 1 : 0));
     }
 
     default void setBooked(Address account, Hash mark) {

@@ -218,7 +218,7 @@ public interface StateView {
         return setting(Setting.PRIVATE_DEBTS, Optional.empty()).orElse(0) > 0;
     }
 
-    /** An order counts as stopped from the removal of its payer on. */
+    /** An order counts as stopped from the removal of its payer or its payee on. */
     default Progress progress(Request request) {
         return StoredBooks.progress(this, request);
     }
@@ -233,8 +233,8 @@ public interface StateView {
     }
 
     /** How often this member was removed, as far as orders count that. */
-    default int removals(PublicKey member) {
-        return (int) number(EntryKind.REMOVALS.at(Address.of(member), 0));
+    default int removals(Address member) {
+        return (int) number(EntryKind.REMOVALS.at(member, 0));
     }
 
     /** How many standing orders were ever agreed. */

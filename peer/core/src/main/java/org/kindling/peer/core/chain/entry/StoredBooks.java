@@ -65,14 +65,12 @@ public final class StoredBooks {
 
     static Progress progress(StateView state, Request request) {
         Progress stored = Progress.of(state.number(entry(request)));
-        long removedMillis = stored.stage() == Progress.Stage.AGREED
-                ? state.number(EntryKind.REMOVALS.at(request.from(), stored.removals() + 1))
-                : 0;
-        return removedMillis == 0 ? stored : stored.stopped(request.schedule(), removedMillis);
+        return stored.afterRemovals(
+                request.schedule(), EntryKind.stoppers(request, stored).stream().mapToLong(state::number));
     }
 
     static void noteRemoval(StateEditor state, PublicKey member) {
-        int count = state.removals(member);
+        int count = state.removals(Address.of(member));
         state.setNumber(EntryKind.REMOVALS.at(Address.of(member), count + 1), state.clockMillis());
         state.setNumber(EntryKind.REMOVALS.at(Address.of(member), 0), Math.min(count + 1, REMOVALS_MAX));
     }

@@ -33,7 +33,10 @@ public final class ForkBooks {
 
     public void note(Transaction transaction) {
         Payload payload = transaction.body().payload();
-        Payloads.requests(transaction.body()).forEach(request -> requests.put(StoredBooks.entry(request), request));
+        for (Request request : Payloads.requests(transaction.body())) {
+            requests.put(StoredBooks.entry(request), request);
+            request.once().ifPresent(mark -> carried.add(EntryKind.BOOKED.at(request.from(), mark)));
+        }
         Payloads.booking(payload)
                 .flatMap(Payload.Booking::once)
                 .ifPresent(mark -> carried.add(EntryKind.BOOKED.at(transaction.sender(), mark)));

@@ -5,6 +5,7 @@ import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
@@ -53,8 +54,7 @@ public final class StakesInBlock {
     }
 
     /**
-     * As {@link #take}, if the sender can pay for it. What the added ones have paid to the sender does not count, but
-     * what they have collected from it does, and a limit that they have lowered.
+     * As {@link #take}, if the sender can pay for it. What the added ones have paid counts only with {@link Feature#BOOKS}, where it decides whether a write-off is valid.
      */
     public boolean takePaid(Transaction transaction) {
         boolean isAllowed = !accounts.funds(transaction).balance().isLessThan(transaction.cost())
@@ -62,6 +62,10 @@ public final class StakesInBlock {
                 && hasRoomFor(transaction);
         if (isAllowed) {
             accounts.debit(transaction.sender(), transaction.cost());
+            if (accounts.has(Feature.BOOKS)) {
+                PayloadRules.paymentsOf(transaction)
+                        .forEach(payment -> accounts.credit(payment.to(), payment.amount()));
+            }
             rules.apply(accounts, changes, transaction, height);
         }
         return isAllowed;

@@ -397,7 +397,12 @@ public final class Bookkeeper {
             handOver(3);
         }
         List<PublicKey> signers = signersOf(treasury()).keys();
-        Request expense = request(treasury(), anyMember(), Purpose.of(Purpose.Kind.EXPENSE, ""), Schedule.ONCE);
+        Request expense = Request.of(
+                treasury(),
+                Payload.Booking.to(Address.of(anyMember()), Amount.of(anyUnits()), Purpose.of(Purpose.Kind.EXPENSE, ""))
+                        .onlyOnce(Hash.sha256(new byte[] {(byte) (staff.requests.size() / 2)})),
+                staff.requests.size());
+        staff.requests.add(expense);
         for (int i = 0; i < 2; i++) {
             cosign(signers.get(0), treasury(), new Payload.Answer(expense, Action.ACCEPT));
             settle();

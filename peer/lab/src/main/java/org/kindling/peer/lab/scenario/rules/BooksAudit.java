@@ -112,7 +112,9 @@ final class BooksAudit {
         } else if (roles.remove(key) != null) {
             removed.add(key);
             claims.forEach((request, claim) -> {
-                if (request.payer().equals(key) && claim.isAgreed && !isTreasury(key)) {
+                if ((request.payer().equals(key) || request.payee().equals(Address.of(key)))
+                        && claim.isAgreed
+                        && !isTreasury(key)) {
                     claim.end(begun(request, now));
                 }
             });
@@ -208,13 +210,17 @@ final class BooksAudit {
                 expect(isPayer && claim.isOpen(), "a request that is not open is accepted");
                 claim.isAgreed = true;
                 claim.paid += request.schedule().months() == 0 ? 1 : 0;
+                useMark(request);
             }
             case DECLINE -> {
-                expect(isPayer && claim.isOpen(), "a request that is not open is declined");
+                boolean waitsForFunds = request.schedule().months() == 0 && claim.paid < claim.periods;
+                expect(isPayer && (claim.isOpen() || waitsForFunds), "a request that is not open is declined");
+                freeMark(request, claim);
                 claim.end(0);
             }
             case WITHDRAW -> {
                 expect(isPayee && claim.paid < claim.periods, "a closed or foreign request is withdrawn");
+                freeMark(request, claim);
                 claim.end(claim.paid);
             }
             case STOP -> {
@@ -244,7 +250,18 @@ final class BooksAudit {
                             .filter(key -> claim.votes.contains(key) && !isRemoved(key))
                             .count()
                     >= signers.needed();
+            if (claim.isAgreed) {
+                useMark(answer.get().request());
+            }
         }
+    }
+
+    private void useMark(Request request) {
+        request.once().ifPresent(once -> expect(marks.add(new Mark(request.payer(), once)), "a mark is used twice"));
+    }
+
+    private void freeMark(Request request, Claim claim) {
+        request.once().filter(any -> claim.isAgreed).ifPresent(once -> marks.remove(new Mark(request.payer(), once)));
     }
 
     void collect(Payload.Collect collect, long now) {

@@ -59,12 +59,13 @@ record ProvableAddresses(StateView state) {
                 .flatMap(some -> some);
     }
 
-    /** The progress, the removals of the payer that stop an order, and the votes of its signers. */
+    /** The progress, the removals that stop an order, and the votes of its signers. */
     Stream<Address> ofRequest(Request request) {
         return Stream.of(
                         Stream.of(StoredBooks.entry(request)),
-                        IntStream.rangeClosed(0, state.removals(request.payer()) + 1)
-                                .mapToObj(word -> EntryKind.REMOVALS.at(request.from(), word)),
+                        Stream.of(request.from(), request.payee())
+                                .flatMap(party -> IntStream.rangeClosed(0, state.removals(party) + 1)
+                                        .mapToObj(word -> EntryKind.REMOVALS.at(party, word))),
                         state.keys(request.from()).stream()
                                 .flatMap(status -> status.keys().signers().keys().stream())
                                 .map(signer -> StoredBooks.vote(request, signer)))

@@ -49,14 +49,33 @@ public record AnswerRule(Payload.Answer payload) implements PayloadRule {
         }
         Progress progress = state.progress(request);
         if (progress.equals(Progress.NONE)) {
-            return consents ? AskRule.newRequestFault(state, request) : Optional.of(Fault.UNKNOWN_REQUEST);
+            return consents
+                    ? AskRule.newRequestFault(state, request).or(() -> bookingFault(state))
+                    : Optional.of(Fault.UNKNOWN_REQUEST);
         }
         boolean isPossible = switch (payload.action()) {
-            case ACCEPT, DECLINE -> progress.stage() == Progress.Stage.OPEN;
+            case ACCEPT -> progress.stage() == Progress.Stage.OPEN;
+            // A co-signed payment that cannot be collected must not wait for ever.
+            case DECLINE ->
+                progress.stage() == Progress.Stage.OPEN
+                        || progress.isCollectable() && !request.schedule().isRecurring();
             case WITHDRAW -> progress.isAlive();
             case STOP -> progress.stage() == Progress.Stage.AGREED;
         };
-        return isPossible ? Optional.empty() : Optional.of(Fault.REQUEST_CLOSED);
+        return isPossible ? bookingFault(state) : Optional.of(Fault.REQUEST_CLOSED);
+    }
+
+    /** What would keep a booking from making the same single payment. */
+    private Optional<Fault> bookingFault(StateView state) {
+        Request request = payload.request();
+        if (!payload.pays()) {
+            return Optional.empty();
+        }
+        return request.once()
+                        .filter(mark -> state.isBooked(request.from(), mark))
+                        .isPresent()
+                ? Optional.of(Fault.ALREADY_BOOKED)
+                : BookingRule.debtFault(state, request.purpose(), payments());
     }
 
     private boolean consents() {
@@ -78,6 +97,9 @@ public record AnswerRule(Payload.Answer payload) implements PayloadRule {
             case STOP -> before.stopped(request.schedule(), state.clockMillis());
         };
         state.setProgress(request, after);
+        if (payload.pays() || before.isCollectable() && !after.isCollectable()) {
+            state.setBooked(request, payload.pays());
+        }
     }
 
     @Override

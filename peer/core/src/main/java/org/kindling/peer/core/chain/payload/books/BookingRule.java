@@ -1,7 +1,9 @@
 package org.kindling.peer.core.chain.payload.books;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.PayloadRule;
@@ -31,7 +33,20 @@ public record BookingRule(Payload.Booking payload) implements PayloadRule {
         }
         return payload.payments().stream()
                 .flatMap(payment -> directionFault(state, payload.purpose(), context.sender(), payment.to()).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> debtFault(state, payload.purpose(), payload.payments()));
+    }
+
+    /** Whether these payments write off more than is owed. Rationale: the rest would be a gift under a false name. */
+    static Optional<Fault> debtFault(StateView state, Purpose purpose, List<Payment> payments) {
+        if (purpose.kind() != Purpose.Kind.WRITE_OFF) {
+            return Optional.empty();
+        }
+        Map<Address, Long> sums = new TreeMap<>();
+        payments.forEach(payment -> sums.merge(payment.to(), payment.amount().units(), Long::sum));
+        return sums.entrySet().stream().anyMatch(sum -> sum.getValue() > state.debt(sum.getKey()))
+                ? Optional.of(Fault.NO_SUCH_DEBT)
+                : Optional.empty();
     }
 
     /** Why units cannot move between these accounts for this purpose; empty if they can. */

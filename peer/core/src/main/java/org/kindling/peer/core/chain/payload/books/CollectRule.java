@@ -1,5 +1,6 @@
 package org.kindling.peer.core.chain.payload.books;
 
+import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
@@ -9,6 +10,7 @@ import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 
@@ -35,7 +37,7 @@ public record CollectRule(Payload.Collect payload) implements PayloadRule {
             return Optional.of(Fault.NOT_A_PARTY);
         }
         return payload.amount().units() <= state.funds(order.payer())
-                ? Optional.empty()
+                ? BookingRule.debtFault(state, order.purpose(), List.of(new Payment(order.payee(), payload.amount())))
                 : Optional.of(Fault.BALANCE_TOO_LOW);
     }
 

@@ -146,7 +146,7 @@ final class CreditTest {
 
     /** A template that is invalid would stop the peer; {@link ClubFixture#grow} throws then. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void blocksAreValidWhateverWaitsTogether(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<KeyPair> members = List.of(ANNA, BEN, CLEO);
@@ -159,7 +159,8 @@ final class CreditTest {
             for (int i = 0; i < 8; i++) {
                 KeyPair member = members.get(random.nextInt(members.size()));
                 Request order = dues(member);
-                Map.Entry<KeyPair, Payload> next = switch (random.nextInt(5)) {
+                Map.Entry<KeyPair, Payload> next = switch (random.nextInt(7)) {
+                    case 5, 6 -> Map.entry(FOUNDER, booking(member, 1 + random.nextInt(100), Kind.WRITE_OFF));
                     case 0 -> Map.entry(FOUNDER, Payload.Configure.of(Setting.CREDIT_LIMIT, random.nextInt(400)));
                     case 1 -> Map.entry(FOUNDER, booking(member, 1 + random.nextInt(100), Kind.DEPOSIT));
                     case 2 ->

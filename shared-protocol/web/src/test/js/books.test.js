@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 import * as kindling from 'kindling-client';
 import {standingEntries, standingIn} from '../../main/resources/org/kindling/web/kindling/books.js';
-import {progressOf} from '../../main/resources/org/kindling/web/kindling/requests.js';
+import {progressOf, removalEntries} from '../../main/resources/org/kindling/web/kindling/requests.js';
 import {key, seeded, seeds} from '../support/ledger.js';
 
 const {Key, addressOf, decode, encode, entries, fromHex, fundsOf, hex, movements, payloads, schedules} = kindling;
@@ -89,7 +89,25 @@ test('a signer that repeats a payment with a mark votes for the same request', (
   const back = payloads.payingBack('ab'.repeat(32), movements(bodyOf('transaction-booking'))[0]);
 
   assert.deepEqual(payloads.cosign(ANNA, back), payloads.cosign(ANNA, back));
+  assert.notDeepEqual(payloads.cosign(ANNA, back, 1), payloads.cosign(ANNA, back));
   assert.equal(payloads.cosign(ANNA, {notarisation: new Uint8Array(32)}), undefined);
+});
+
+test('a co-signed pay back keeps its mark, and its row names what it corrects', () => {
+  const back = payloads.payingBack('ab'.repeat(32), movements(bodyOf('transaction-booking'))[0]);
+  const terms = decode('Request', encode('Request', payloads.cosign(ANNA, back).cosign.answer.request));
+
+  assert.equal(hex(terms.once), hex(back.booking.once));
+  assert.equal(hex(movements({sender: BEN, ...payloads.collect(terms, 0, 1)})[0].corrects), 'ab'.repeat(32));
+});
+
+test('the next removal of either party stops an order', () => {
+  const stored = 2 + 8 * 2_048 * (12 + 2_048 * (3 + 256 * 5));
+
+  assert.deepEqual(removalEntries(ORDER, stored), [
+    entries.removals(addressOf(ANNA), 4),
+    entries.removals(addressOf(TREASURY), 6)
+  ]);
 });
 
 test('each period begins at midnight of its date, whatever the first day and the zone', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {Outbox, addressOf, isOpen, payloads, schedules, signed, transactionOf} from 'kindling-client';
-import {key, seeded, seeds} from '../support/ledger.js';
+import {key, seeded, seeds, textOf} from '../support/ledger.js';
 import {Network} from '../support/network.js';
 
 const ANNA = key(1);
@@ -47,6 +47,52 @@ test('a synchronous store has a payment when add returns, and none once it is fi
   assert.deepEqual(phone.read().map(referenceOf), ['dues']);
   await settle(network, phone);
   assert.deepEqual([made(network), phone.read()], [['dues'], []]);
+});
+
+test('entries of an account that may no longer be read end, and own payments are made', async context => {
+  for (const hidden of ['history', 'account']) {
+    await context.test(hidden, async inner => {
+      const network = new Network(inner);
+      const [phone, club] = [device(network), key(5)];
+      const draft = await network.client(club).draft(payment('handover'), club.publicKey);
+      phone.outbox.addSigned(signed({body: draft}, club));
+      await phone.outbox.flush();
+      network.produce();
+      phone.outbox.add(payment('unsent'), club.publicKey);
+      phone.outbox.add(payment('own'));
+      network.faultOf = url => {
+        if (!url.href.includes(textOf(club))) return undefined;
+        return hidden === 'history' && url.pathname === '/v1/proof' ? 'withholds' : 'private';
+      };
+
+      for (let round = 0; round < 3; round++) {
+        await phone.outbox.flush();
+        network.produce();
+      }
+
+      assert.deepEqual(made(network), ['handover', 'own']);
+      assert.deepEqual(
+        phone.read().map(entry => [referenceOf(entry), entry.state, entry.code]),
+        [
+          ['handover', 'unproven', 'no-access'],
+          ['unsent', 'expired', 'no-access']
+        ]
+      );
+    });
+  }
+});
+
+test('a write-off that a deposit overtakes ends, and what waits behind it is made', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payloads.booking([{to: SHOP, amount: 5}], payloads.purpose({kind: 'write-off'})));
+  phone.outbox.add(payment('later'));
+  await phone.outbox.flush();
+
+  network.faultOfBody = body => body.booking && 'no-such-debt';
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read().map(entry => entry.code)], [['later'], ['no-such-debt']]);
 });
 
 test('an answer to a request that is closed after its submission ends, and later payments are made', async context => {

@@ -5,7 +5,7 @@ import {Ledger} from './ledger.js';
 /** @typedef {Record<string, any>} Message */
 /**
  * @typedef {'down' | 'lost-answer' | 'false-refusal' | 'swallows' | 'withholds' | 'lags' | 'forges' | 'garbage'
- *     | 'no-history'} Fault
+ *     | 'no-history' | 'private'} Fault
  *     after `lost-answer` and `false-refusal`, a submitted transaction can take effect at any later time
  */
 
@@ -62,6 +62,7 @@ export class Network {
     if (url.pathname === '/v1/wallets') return Response.json({urls: URLS});
     const fault = await this.faultOf(url);
     if (fault === 'no-history' && url.pathname.endsWith('/history')) return refusal('history-missing', 503);
+    if (fault === 'private') return refusal('private-debts', 403);
     if (fault === 'down') throw new TypeError('fetch failed');
     if (fault === 'garbage') return new Response('<h1>Welcome to the hotel</h1>');
     const answer = this.#answer(url, options, fault);

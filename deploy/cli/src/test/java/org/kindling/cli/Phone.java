@@ -132,13 +132,19 @@ final class Phone {
 
     /** From the first screen of a signer of the treasury. */
     void book(String kind, String member, String amount, String reference) {
+        prepareBooking(kind, member, amount, reference);
+        tap("Book it");
+    }
+
+    /** Up to the confirmation. */
+    void prepareBooking(String kind, String member, String amount, String reference) {
         tap("Treasury", kind);
         choose("Member", member);
         field("Amount").fill(amount);
         field("Reference").fill(reference);
         tap("Review");
+        shows(button("Book it"));
         sees("For the club’s treasury");
-        tap("Book it");
     }
 
     Locator line(String text) {

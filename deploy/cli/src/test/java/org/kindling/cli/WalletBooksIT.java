@@ -54,6 +54,8 @@ final class WalletBooksIT {
         twoPaymentsWaitForTheSecondSignature();
         aMemberPaysOnCreditWithPrivateDebts();
         aStandingOrderHasArrearsAndIsStopped();
+        duesAreNotAskedTwice();
+        aPlainMemberHandsOverAndStillPays();
 
         assertThat(browser.complaints()).isEmpty();
     }
@@ -90,7 +92,10 @@ final class WalletBooksIT {
         ben.waiting("A new boat").waitFor();
         ben.inspect("books-cosign");
         assertThat(clara.waiting("Cash at the fair").innerText()).contains("You have signed");
-        ben.openWaiting("Cash at the fair");
+        ben.prepareBooking("Deposit", "Anna", "20", "Cash at the fair");
+        ben.sees("An equal payment waits already");
+        ben.tap("Go to the one that waits");
+        ben.sees("Signed by");
         assertThat(ben.text()).contains("For the club’s treasury", "Signed by\nClara");
         ben.inspect("books-sign");
         ben.tap("Sign");
@@ -101,6 +106,14 @@ final class WalletBooksIT {
         clara.waiting("A new boat").waitFor(GONE);
         clara.seesTotal("25.00 EUR");
         clara.hasBalance("0.00 EUR");
+        clara.prepareBooking("Expense", "Clara", "900", "A new boat");
+        assertThat(clara.text()).doesNotContain("already");
+        clara.page.reload();
+        clara.tap("Treasury", "Members");
+        clara.open("Ben");
+        clara.tap("Remove");
+        clara.sees("the treasury cannot pay");
+        clara.page.reload();
     }
 
     private void aMemberPaysOnCreditWithPrivateDebts() throws IOException {
@@ -161,6 +174,47 @@ final class WalletBooksIT {
         anna.isFinal("Correction · Oars");
         anna.hasBalance("17.00 EUR");
         anna.waiting("Locker").waitFor(GONE);
+    }
+
+    private void duesAreNotAskedTwice() {
+        prepareDues();
+        clara.tap("Send the request");
+        anna.waiting("Dues").waitFor();
+        prepareDues();
+        clara.sees("are left out");
+        clara.tick("Anna");
+        clara.tap("Review");
+        clara.sees("Asked for this before: Anna.");
+        assertThat(clara.text()).contains("Left out\nBen, Clara");
+        clara.page.reload();
+    }
+
+    private void prepareDues() {
+        clara.tap("Treasury", "Dues", "Set up dues");
+        clara.field("Amount").fill("5");
+        clara.tap("Review");
+    }
+
+    private void aPlainMemberHandsOverAndStillPays() {
+        ben.tap("Treasury", "Signatures");
+        ben.choose("How many must sign", "1");
+        ben.tap("Review", "Save");
+        ben.sees("Nothing is sent yet");
+        String text = ben.field("Request to sign").inputValue();
+        clara.tap("More", "Co-sign");
+        clara.field("The text").fill(text);
+        clara.tap("Review", "Sign");
+        clara.isFinal("Set the keys");
+        ben.tap("Done", "Treasury", "Hand over the treasury");
+        ben.choose("Next treasurer", "Clara");
+        ben.tap("Review", "Hand over the treasury", "Done");
+        ben.button("Treasury").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.HIDDEN));
+
+        ben.preparePayment("Anna", "1", "After the handover");
+        ben.tap("Pay 1.00 EUR");
+
+        ben.isFinal("After the handover");
+        assertThat(ben.text()).doesNotContain("cannot see", "Being confirmed");
     }
 
     private Phone phone() {

@@ -25,7 +25,7 @@ public final class WalletFiles {
                     + " proofs requests schedules schema state text validators waiting wordlist words";
     private static final String WALLET =
             "asking books chart cosign creation database decisions deeds documents dom fields handover home language"
-                    + " main migration more navigation origin pay receive recovery refusals requests retry settings"
+                    + " main migration more navigation origin pay receive recovery refusals repeats requests retry settings"
                     + " sharing start statement storage succession tabs treasurer treasury wallet"
                     + " texts/de texts/en texts/es texts/fr";
 

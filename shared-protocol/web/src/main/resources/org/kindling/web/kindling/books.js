@@ -8,7 +8,10 @@ import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
 
 /** @import {Fields} from './schema.js' */
 /** @typedef {import('./client.js').Client} Client */
-/** @typedef {{from: Uint8Array, to: Uint8Array, amount: number, purpose: Fields<'Purpose'>}} Movement */
+/**
+ * @typedef {{from: Uint8Array, to: Uint8Array, amount: number, purpose: Fields<'Purpose'>, corrects?: Uint8Array}}
+ *     Movement `corrects`: the id of the transaction that it pays back
+ */
 /**
  * @typedef {object} Treasury
  * @property {string} key the first key of its account, in hex
@@ -42,14 +45,14 @@ export function movements({sender, transfer, booking, answer, collect, inherit})
   const request = collect?.order ?? answer?.request;
   if (request) {
     const periods = collect?.periods ?? Number(ACTIONS[answer?.action ?? 0] === 'accept' && !request.schedule.months);
-    const {payer, payee, amount, purpose} = request;
-    return periods ? [{from: addressOf(payer), to: payee, amount: amount * periods, purpose}] : [];
+    const {payer, payee, amount, purpose, corrects} = request;
+    return periods ? [{from: addressOf(payer), to: payee, amount: amount * periods, purpose, corrects}] : [];
   }
   const purpose = booking?.purpose ?? {kind: 0, category: '', reference: transfer?.reference ?? ''};
   /** @type {Fields<'Payment'>[][]} */
   const [paid, owed] = [(transfer ?? booking)?.payments ?? inherit?.part.balances ?? [], inherit?.part.debts ?? []];
   return [
-    ...paid.map(({to, amount}) => ({from: own, to, amount, purpose})),
+    ...paid.map(({to, amount}) => ({from: own, to, amount, purpose, corrects: booking?.corrects})),
     ...owed.map(({to, amount}) => ({from: to, to: own, amount, purpose}))
   ];
 }

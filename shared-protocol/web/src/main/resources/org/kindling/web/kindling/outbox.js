@@ -6,6 +6,7 @@ import {TRANSACTIONS_MAX} from './client.js';
 import {decode, encode} from './codec.js';
 import {KindlingError} from './errors.js';
 import {missingSignatures, signedAsync, transactionId} from './messages.js';
+import {KINDS} from './payloads.js';
 import {isRefusal} from './peers.js';
 import {accountIn, expiryOf, isPast} from './state.js';
 
@@ -20,7 +21,8 @@ import {accountIn, expiryOf, isPast} from './state.js';
  * @property {string} transaction in Base64; it has only the payload until it is signed
  * @property {number} timeMillis when it was added
  * @property {'waiting' | 'pending' | 'refused' | 'expired' | 'unproven'} state `unproven`: the account has used its
- *     nonce, but no peer proves which transaction did; `expired`: it was not made, and never will be
+ *     nonce, but no peer proves which transaction did, or this key may no longer read the account; `expired`: it was
+ *     not made, and never will be
  * @property {string} [id] once it is signed
  * @property {number} [sentMillis] when a peer last accepted it
  * @property {string} [reason] of a refusal, by the word of the peers
@@ -49,10 +51,11 @@ const HISTORY_PAGES_MAX = 32;
 /** Refusals that say nothing against the payload. */
 const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
 /** Refusals that last, because the ledger has what the payload was meant to do, or the opposite. */
-const SETTLED = ['already-booked', 'request-closed'];
+const SETTLED = ['already-booked', 'request-closed', 'no-such-debt'];
 const REASONS = {
   'several-signers': 'several keys must sign for this account',
   'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
+  'no-access': 'this key no longer signs for the account, and may not read it',
   displaced: 'the account sent something else first'
 };
 
@@ -71,7 +74,8 @@ const nonceOf = entry => transactionOf(entry).body.nonce;
 /** Whether a transaction of another account or device can make it invalid for good. @param {Entry} entry */
 function canBeOvertaken(entry) {
   const {answer, cosign, booking, configure} = transactionOf(entry).body;
-  return Boolean(answer ?? cosign?.answer ?? booking?.once ?? configure);
+  const isWriteOff = booking && KINDS[booking.purpose.kind] === 'write-off';
+  return Boolean(answer ?? cosign?.answer ?? booking?.once ?? configure ?? isWriteOff);
 }
 
 /** The payload of a body, as {@link Entry} has it before it is signed. @param {Partial<Fields<'Body'>>} body */
@@ -181,7 +185,7 @@ export class Outbox {
    * @param {OnFinal} [onFinal] awaited before the removal, so a crash or a second outbox can repeat the call
    */
   async flush(onFinal) {
-    /** A peer without the whole history cannot search it, but takes the other payments. @type {unknown} */
+    /** A peer that cannot or will not answer about one entry takes the others. @type {unknown} */
     let postponed;
     for (const {ticket} of this.#store.read()) {
       try {
@@ -190,8 +194,11 @@ export class Outbox {
         const next = this.#find(ticket);
         if (next && !next.id && isOpen(next)) await this.#sign(next);
       } catch (error) {
-        if (!(error instanceof KindlingError && error.code === 'history-missing')) throw error;
-        postponed = error;
+        const code = error instanceof KindlingError && error.code;
+        const entry = this.#find(ticket);
+        if (code === 'private-debts' && entry) await this.#replace(entry, unreadable);
+        else if (code === 'history-missing' || isRefusal(error)) postponed = error;
+        else throw error;
       }
     }
     if (postponed) throw postponed;
@@ -384,6 +391,16 @@ function failed(entry, code) {
   if (entry.isHidden) return undefined;
   if (entry.state === 'refused') return {...entry, isVoid: true};
   return {...entry, state: 'expired', ...(code && {code, reason: REASONS[code]})};
+}
+
+/**
+ * An entry of an account that this key has left, under private debts. What may have been sent is not called failed.
+ * @type {(entry: Entry) => Entry | undefined}
+ */
+function unreadable(entry) {
+  if (entry.state === 'refused' || entry.code === 'no-access') return entry;
+  if (!entry.id && entry.sharedNonce === undefined) return failed(entry, 'no-access');
+  return {...entry, state: 'unproven', code: 'no-access', reason: REASONS['no-access']};
 }
 
 /**

@@ -147,16 +147,19 @@ export const configure = (setting, value, member = undefined) => ({
  * What one of several signers sends with its own key. A payment to one recipient becomes a vote for a new request.
  * @param {Uint8Array} account its first key
  * @param {Payload} act
+ * @param {number} [ended] how many requests with the mark of the act were declined or withdrawn
  * @returns {Payload | undefined} nothing if all must sign one transaction for it
  */
-export function cosign(account, act) {
+export function cosign(account, act, ended = 0) {
   if (act.ask || act.answer) return {cosign: {account, ask: act.ask, answer: act.answer}};
   const payments = (act.booking ?? act.transfer)?.payments ?? [];
   if (payments.length !== 1) return undefined;
   const [{to: payee, amount}] = payments;
   const why = act.booking?.purpose ?? purpose({reference: act.transfer?.reference});
-  const serial = newSerial(act.booking?.once);
-  return cosign(account, answer({payer: account, payee, amount, purpose: why, schedule: once(), serial}, 'accept'));
+  const {corrects, once: mark} = act.booking ?? {};
+  const serial = Math.abs(newSerial(mark) - ended);
+  const terms = {payer: account, payee, amount, purpose: why, schedule: once(), serial};
+  return cosign(account, answer({...terms, corrects, once: mark}, 'accept'));
 }
 
 /**

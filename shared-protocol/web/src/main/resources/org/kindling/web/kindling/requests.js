@@ -23,6 +23,7 @@ import {accountIn} from './state.js';
 const STATES = /** @type {const} */ (['unknown', 'open', 'active', 'paid', 'declined', 'withdrawn', 'stopped']);
 const STAGES = 8;
 const COUNTS = 2_048;
+const REMOVALS = 256;
 const SIGNERS_MAX = 16;
 const PAGE_REQUESTS = 500;
 const PAGES_MAX = 20;
@@ -36,12 +37,21 @@ export const termsOf = request => decode('Request', fromHex(request.terms));
 /** Whether it waits for an answer of the payer. @param {ProvenRequest} request */
 export const isUnanswered = ({state}) => state === 'open' || state === 'overdue';
 
-/** @param {number} stored */
-const removalsIn = stored => Math.floor(stored / STAGES / COUNTS / COUNTS);
+/**
+ * The entries with the first removals of the payer and of the payee after the consent.
+ * @type {(terms: Fields<'Request'>, stored: number) => Uint8Array[]}
+ */
+export function removalEntries({payer, payee}, stored) {
+  const both = Math.floor(stored / STAGES / COUNTS / COUNTS);
+  return [
+    entries.removals(addressOf(payer), (both % REMOVALS) + 1),
+    entries.removals(payee, Math.floor(both / REMOVALS) + 1)
+  ];
+}
 
 /**
  * @param {Fields<'Schedule'>} schedule
- * @param {{stored: number, removedMillis: number}} numbers its entry, and the removal of the payer after its consent
+ * @param {{stored: number, removedMillis: number}} numbers its entry, and the removal of a party after the consent
  * @param {number} millis
  * @returns {Pick<ProvenRequest, 'state' | 'paid' | 'periods'> & {late: number}}
  */
@@ -55,15 +65,20 @@ export function progressOf(schedule, {stored, removedMillis}, millis) {
   return {state: stage === 'open' && late ? 'overdue' : stage, paid, periods, late};
 }
 
-/** @type {(client: Client, addresses: Uint8Array[]) => Promise<(address: Uint8Array) => number>} */
+/**
+ * With the present time: the clock of a device may be behind that of the ledger.
+ * @type {(client: Client, addresses: Uint8Array[]) => Promise<{at: (address: Uint8Array) => number, millis: number}>}
+ */
 async function numbersAt(client, addresses) {
   const numbers = new Map();
+  let millis = Date.now();
   for (let from = 0; from < addresses.length; from += ACCOUNTS_MAX) {
     const part = addresses.slice(from, from + ACCOUNTS_MAX);
     const proven = await client.prove([...new Map(part.map(address => [hex(address), address])).values()]);
     part.forEach(address => numbers.set(hex(address), accountIn(proven, address).nonce));
+    millis = Math.max(millis, proven.timeMillis);
   }
-  return address => numbers.get(hex(address)) ?? 0;
+  return {at: address => numbers.get(hex(address)) ?? 0, millis};
 }
 
 /**
@@ -93,19 +108,23 @@ export async function listRequests(client, account, {alive = false, only = () =>
     const [id, payer] = [requestId(terms), addressOf(terms.payer)];
     if (!(equal(payer, own) || equal(terms.payee, own)) || !only(terms)) return [];
     const votes = signers.map(key => entries.cosigned(payer, tagged('books', [253], fromHex(id), fromHex(key))));
-    return [{id, text, terms, payer, signers, votes, entry: entries.request(payer, fromHex(id))}];
+    return [{id, text, terms, signers, votes, entry: entries.request(payer, fromHex(id))}];
   });
-  const number = await numbersAt(
+  const {at: number, millis} = await numbersAt(
     client,
     all.flatMap(({entry, votes}) => [entry, ...votes])
   );
   /** @param {(typeof all)[0]} request */
-  const removal = ({payer, entry}) => entries.removals(payer, removalsIn(number(entry)) + 1);
-  const active = all.filter(each => STATES[number(each.entry) % STAGES] === 'active');
-  const removed = await numbersAt(client, active.map(removal));
+  const removals = ({terms, entry}) =>
+    STATES[number(entry) % STAGES] === 'active' ? removalEntries(terms, number(entry)) : [];
+  const {at: removed} = await numbersAt(client, all.flatMap(removals));
   return all.flatMap(each => {
-    const numbers = {stored: number(each.entry), removedMillis: removed(removal(each))};
-    const {late, ...progress} = progressOf(each.terms.schedule, numbers, Date.now());
+    const [removedMillis = 0] = removals(each)
+      .map(removed)
+      .filter(Boolean)
+      .sort((a, b) => a - b);
+    const numbers = {stored: number(each.entry), removedMillis};
+    const {late, ...progress} = progressOf(each.terms.schedule, numbers, millis);
     if (!numbers.stored || (alive && progress.paid === progress.periods)) return [];
     const cosigned = each.signers.filter((_, i) => number(each.votes[i]));
     return [{id: each.id, terms: each.text, ...progress, arrears: late * each.terms.amount, cosigned}];

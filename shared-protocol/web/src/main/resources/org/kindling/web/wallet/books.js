@@ -1,5 +1,6 @@
 // What the wallet keeps of the club's books: the totals, who signs for the treasury, and what waits for an answer.
 import {addressOf, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
+import {transactionOf} from '../kindling/outbox.js';
 import {isRefusal} from '../kindling/peers.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -32,15 +33,31 @@ async function isProposed({client, key}) {
   return Boolean(proposal && !proposal.voters.includes(own));
 }
 
-/** Those of the accounts that were ever opened here for which the key still signs. @param {Wallet} wallet */
-async function stillShared({client, key, stored}) {
+/** An account that may no longer be read gives nothing. @type {<T>(list: Promise<T[]>) => Promise<T[]>} */
+const unlessRefused = list => list.catch(error => (isRefusal(error) ? [] : Promise.reject(error)));
+
+/**
+ * How many must sign, for each account that was ever opened here and for which the key still signs.
+ * @type {(wallet: Wallet) => Promise<Record<string, number>>}
+ */
+async function stillSigned({client, key, account: shown, stored}) {
   /** @param {string} account */
-  const ifSigner = account =>
-    keysOf(client, fromHex(account)).then(
-      ({signers}) => (signers.keys.map(hex).includes(hex(key.publicKey)) ? [account] : []),
-      error => (isRefusal(error) ? [] : Promise.reject(error))
-    );
-  return (await Promise.all((stored.shared ?? []).map(ifSigner))).flat();
+  const ifSigner = async account => {
+    const {keys, needed} = (await keysOf(client, fromHex(account))).signers;
+    return keys.map(hex).includes(hex(key.publicKey)) ? [[account, needed]] : [];
+  };
+  const all = new Set([...(stored.shared ?? []), ...(stored.proven?.hasSigners ? [hex(shown)] : [])]);
+  return Object.fromEntries((await Promise.all([...all].map(each => unlessRefused(ifSigner(each))))).flat());
+}
+
+/**
+ * Whether an entry that cannot be proven sets the signers that the treasury has now.
+ * @type {(entry: import('../kindling/outbox.js').Entry, books: KeptBooks) => boolean}
+ */
+function isHandedOver(entry, {treasury, control}) {
+  if (entry.code !== 'no-access' || entry.sender !== treasury?.key) return false;
+  const {needed, keys = []} = transactionOf(entry).body.setKeys?.signers ?? {};
+  return needed === control?.needed && keys.map(hex).join() === control?.signers.join();
 }
 
 /** @param {Wallet} wallet */
@@ -51,13 +68,20 @@ export async function loadBooks(wallet) {
   if (!books) return;
   if (books.treasury) books.control = await controlOf(wallet, fromHex(books.treasury.key));
   else if (wallet.stored.proven?.role) books.isProposed = await isProposed(wallet);
-  const shared = await stillShared(wallet);
-  await wallet.store(() => ({books, shared}));
+  const opened = wallet.stored.shared ?? [];
+  const needed = await stillSigned(wallet);
+  await wallet.store(({outbox}) => ({
+    books,
+    needed,
+    shared: opened.filter(account => account in needed),
+    outbox: outbox.filter(entry => !isHandedOver(entry, books))
+  }));
   /** @type {import('../kindling/requests.js').ProvenRequest[]} */
   const requests = [];
   for (const key of wallet.accounts) {
     const address = client.addressText(addressOf(fromHex(key)));
-    requests.push(...(await listRequests(client, address, {alive: true, only: terms => hex(terms.payer) === key})));
+    const owed = listRequests(client, address, {alive: true, only: terms => hex(terms.payer) === key});
+    requests.push(...(await unlessRefused(owed)));
   }
   await wallet.store(() => ({requests}));
 }

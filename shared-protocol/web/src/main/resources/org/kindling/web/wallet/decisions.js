@@ -7,9 +7,11 @@ import {
   decisionText,
   fromHex,
   hex,
+  keysOf,
   listRequests,
   payloads,
   standingOf,
+  termsOf,
   withApprovalAsync
 } from '../kindling/index.js';
 import {ROLE_WORDS} from './deeds.js';
@@ -20,6 +22,7 @@ import {goHome} from './navigation.js';
 import {sendOrPassOn} from './pay.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
+import {signersScreen} from './succession.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -56,15 +59,44 @@ export async function decision(wallet, wanted, earlier = []) {
 }
 
 /**
- * What a member and the club owe each other at a removal.
- * @type {(wallet: Wallet, member: Uint8Array) => Promise<{units: number, arrears: number}>}
+ * What a member owes now. Without a connection the known amount serves; the ledger refuses to write off more.
+ * @type {(wallet: Wallet, member: Uint8Array, known: number) => Promise<number>}
+ */
+export const debtOf = ({client}, member, known) =>
+  standingOf(client, member).then(
+    ({units}) => Math.max(0, -units),
+    () => known
+  );
+
+/**
+ * What a member and the club owe each other at a removal, and whether orders stop.
+ * @type {(wallet: Wallet, member: Uint8Array) => Promise<{units?: number, arrears?: number, hasOrders?: boolean}>}
  */
 async function owed({client}, member) {
   const {units} = await standingOf(client, member);
-  /** @param {Fields<'Request'>} terms */
-  const only = terms => hex(terms.payer) === hex(member);
-  const requests = await listRequests(client, client.addressText(addressOf(member)), {alive: true, only});
-  return {units, arrears: requests.reduce((sum, request) => sum + request.arrears, 0)};
+  const requests = await listRequests(client, client.addressText(addressOf(member)), {alive: true});
+  const own = requests.filter(request => hex(termsOf(request).payer) === hex(member));
+  return {
+    units,
+    arrears: own.reduce((sum, request) => sum + request.arrears, 0),
+    hasOrders: requests.some(request => request.state === 'active' && termsOf(request).schedule.months > 0)
+  };
+}
+
+/**
+ * The warning if the treasury needs the signature of a member who leaves, or keeps a later key of theirs.
+ * @type {(wallet: Wallet, member: Uint8Array) => Promise<string | undefined>}
+ */
+async function signerWarning({client, treasury, stored}, member) {
+  if (!treasury) return undefined;
+  const {keys, needed} = (await keysOf(client, treasury)).signers;
+  const signers = keys.map(hex);
+  const gone = [hex(member), ...stored.members.filter(each => each.role === ROLES.none).map(each => each.key)];
+  if (signers.includes(hex(member))) {
+    return signers.filter(key => !gone.includes(key)).length < needed ? t('locksTreasury') : undefined;
+  }
+  const later = hex(member) === hex(treasury) ? [] : (await keysOf(client, member)).signers.keys.map(hex);
+  return later.length === 1 && signers.includes(later[0]) ? t('stillSigns') : undefined;
 }
 
 /** @type {(wallet: Wallet, wanted: Wanted, earlier?: Fields<'Approval'>[]) => Promise<import('./dom.js').Screen>} */
@@ -74,7 +106,8 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const isInvitation = forecast.before === 'none' && role === ROLES.none;
   const isRemoval = !role && !isInvitation;
   const hasBooks = isRemoval && wallet.has('books') && !wallet.isTreasury(member);
-  const {units, arrears} = hasBooks ? await owed(wallet, member) : {units: 0, arrears: 0};
+  const {units = 0, arrears = 0, hasOrders = false} = hasBooks ? await owed(wallet, member) : {};
+  const warning = isRemoval && (await signerWarning(wallet, member));
   const amount = {amount: wallet.amount(Math.abs(units))};
   const writeOff = units < 0 && missing <= 0 && wallet.signsForTreasury && checkbox(t('writeOffToo', amount), false);
   const sign = async () => {
@@ -88,9 +121,11 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         ]
       });
     } else {
+      const debt = writeOff && writeOff.box.checked ? Math.min(-units, await debtOf(wallet, member, -units)) : 0;
+      // The removal goes first, so that it never waits behind a write-off that is refused.
       await wallet.send({memberChange: change}, wallet.key.publicKey);
-      if (writeOff && writeOff.box.checked) {
-        const payments = [{to: addressOf(member), amount: -units}];
+      if (debt) {
+        const payments = [{to: addressOf(member), amount: debt}];
         await sendOrPassOn(wallet, payloads.booking(payments, payloads.purpose({kind: 'write-off'})), wallet.treasury);
       }
       goHome();
@@ -119,6 +154,10 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         [t('unpaidRequests'), arrears > 0 && wallet.amount(arrears)],
         [t('theirBalance'), isRemoval && units >= 0 && t('balanceStays')]
       ]),
+      warning && p(warning, 'bad'),
+      warning && wallet.signsForTreasury && button(t('signatures'), async () => open(await signersScreen(wallet))),
+      units > 0 && wallet.treasury && p(t('payOutFirst')),
+      hasOrders && p(t('ordersStop')),
       units < 0 && p(t('debtStays'), 'quiet'),
       writeOff && writeOff.element,
       confirmation(isInvitation ? t('withdraw') : role ? t('approve') : t('remove'), sign)

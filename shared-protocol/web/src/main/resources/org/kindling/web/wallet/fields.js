@@ -70,8 +70,14 @@ export function checkbox(label, isChecked) {
   return {box, element: h('label', {class: 'check'}, box, label)};
 }
 
-/** @type {(wallet: Wallet, label: string, members: Member[], isChosen: (one: Member) => boolean) => Part<Member[]>} */
-export function membersPart(wallet, label, members, isChosen) {
+/**
+ * @param {Wallet} wallet
+ * @param {string} label
+ * @param {Member[]} members
+ * @param {(one: Member) => boolean} isChosen
+ * @returns {Part<Member[]>}
+ */
+export function membersPart(wallet, label, members, isChosen, mayBeEmpty = false) {
   const all = members.map(member => checkbox(nameOf(wallet, member), isChosen(member)));
   /** @param {boolean} isChecked */
   const set = isChecked => all.forEach(({box}) => (box.checked = isChecked));
@@ -84,7 +90,7 @@ export function membersPart(wallet, label, members, isChosen) {
   const boxes = h('div', {class: 'checks'}, ...all.map(each => each.element));
   const read = () => {
     const chosen = members.filter((_, i) => all[i].box.checked);
-    demand(chosen.length, t('chooseSomebody'));
+    demand(chosen.length || mayBeEmpty, t('chooseSomebody'));
     return chosen;
   };
   return {content: [h('fieldset', {}, h('legend', {}, label), both, boxes)], read};
@@ -117,6 +123,12 @@ export function actingFor(wallet, account) {
   const name = wallet.label(addressOf(account));
   if (!wallet.isOwn(account) || wallet.stored.account) return p(t('forAccount', {name}), 'acting');
   return wallet.accounts.length > 1 && p(t('forYourself', {name}), 'acting');
+}
+
+/** Says so if a payment needs credit. @type {(wallet: Wallet, payer: Uint8Array, amount: number) => Child} */
+export function creditNote(wallet, payer, amount) {
+  const {units = 0, limit = 0} = wallet.stored.proven ?? {};
+  return wallet.isOwn(payer) && limit > 0 && amount > Math.max(0, units) && p(t('usesCredit'));
 }
 
 /**

@@ -44,7 +44,7 @@ function line(wallet, body, ...rest) {
  */
 function progress({failure, validators, client, stored}, entry) {
   const {ticket, state, code, sentMillis = Date.now()} = entry;
-  if (state === 'unproven') return t('unproven');
+  if (state === 'unproven') return t(code === 'no-access' ? 'unseen' : 'unproven');
   if (state === 'refused' || state === 'expired') {
     return `${t(state === 'refused' ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
   }

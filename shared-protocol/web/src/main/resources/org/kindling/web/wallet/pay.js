@@ -1,14 +1,11 @@
 // Paying by name, address or request, with a confirmation.
-import {tagged, utf8} from '../kindling/bytes.js';
 import {
   ROLES,
   addressOf,
   checkedReference,
   decode,
   fromBase64,
-  fromHex,
   hex,
-  isOpen,
   missingSignatures,
   movements,
   payees,
@@ -17,25 +14,24 @@ import {
   requestText,
   searchMembers,
   signedAsync,
-  transactionOf
+  termsOf
 } from '../kindling/index.js';
 import {purposeRows} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p} from './dom.js';
-import {actingFor, reviewScreen} from './fields.js';
-import {t, typedAmount, when} from './language.js';
+import {actingFor, creditNote, reviewScreen} from './fields.js';
+import {t, typedAmount} from './language.js';
 import {goHome} from './navigation.js';
 import {demand} from './refusals.js';
+import {repetition, requestsOf} from './repeats.js';
+import {waitingButton} from './requests.js';
 import {scanner, shared} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
 /** @import {Fields} from '../kindling/schema.js' */
 /** @import {Signable} from '../kindling/messages.js' */
-/** @typedef {{to: Uint8Array, amount: number, reference: string}} Order */
 
 const SUGGESTIONS_MAX = 12;
-/** For this long, an equal payment without a request or a reference counts as a repetition. */
-const REPETITION_MILLIS = 86_400_000;
 
 /** @type {(wallet: Wallet, request?: string) => Screen} */
 export function payScreen(wallet, request) {
@@ -46,7 +42,6 @@ export function payScreen(wallet, request) {
   const suggestions = h('div', {class: 'row chips'});
   const more = p(t('moreNames'), 'quiet');
   let isRequested = false;
-  let code = '';
   /** The payee of a request, and the text that stands for it in the field. */
   let requested = {address: '', shown: ''};
   /** @param {string} address */
@@ -59,7 +54,6 @@ export function payScreen(wallet, request) {
     demand(fields.has('pay'), t('noRequest'));
     demand(wallet.fingerprint.startsWith(fields.get('network') ?? '-'), t('otherNetwork'));
     isRequested = fields.has('units');
-    code = fields.get('id') ?? '';
     showPayee(fields.get('pay') ?? '');
     amount.value = /^\d{1,15}$/.test(fields.get('units') ?? '') ? typedAmount(unit, Number(fields.get('units'))) : '';
     reference.value = fields.get('for') ?? '';
@@ -100,8 +94,9 @@ export function payScreen(wallet, request) {
     demand(units > 0, t('amountZero'));
     demand(units <= wallet.available, t('haveOnly', {amount: wallet.amount(wallet.available)}));
     const text = wallet.has('references') ? checkedReference(reference.value) : '';
-    const order = {to: wallet.client.parseAddress(address), amount: units, reference: text};
-    open(confirmScreen(wallet, order, isRequested, code));
+    const order = {to: wallet.client.parseAddress(address), amount: units, reference: text, isRequested};
+    const isShared = wallet.signersNeeded(wallet.account) > 1;
+    open(confirmScreen(wallet, order, isShared ? await requestsOf(wallet, wallet.account) : []));
   };
   to.addEventListener('input', () => {
     if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
@@ -129,45 +124,13 @@ export function payScreen(wallet, request) {
 }
 
 /**
- * The warning if an account has made the same payment, or is making it.
- * @type {(wallet: Wallet, account: Uint8Array, order: Order, isRequested: boolean) => string | undefined}
- */
-export function repetition(wallet, account, {to, amount, reference}, isRequested) {
-  /** @param {Fields<'Body'>} body */
-  const isSame = body =>
-    movements({...body, answer: body.answer ?? body.cosign?.answer}).some(
-      each =>
-        hex(each.from) === hex(addressOf(account)) &&
-        each.purpose.reference === reference &&
-        hex(each.to) === hex(to) &&
-        each.amount === amount
-    );
-  const made = wallet.history.find(line => isSame(decode('Body', fromBase64(line.body))));
-  if (made && (isRequested || reference || Date.now() - made.timeMillis < REPETITION_MILLIS)) {
-    return t('paidOn', {time: when(made.timeMillis)});
-  }
-  const isOnItsWay = wallet.stored.outbox.some(
-    entry => isOpen(entry) && isSame({...transactionOf(entry).body, sender: fromHex(entry.sender)})
-  );
-  return isOnItsWay ? t('paidOnItsWay') : undefined;
-}
-
-/**
  * @param {Wallet} wallet
- * @param {Order} order
- * @param {boolean} isRequested
- * @param {string} code names a request, which the ledger then lets an account pay once; may be empty
+ * @param {import('./repeats.js').Order} order
+ * @param {import('../kindling/requests.js').ProvenRequest[]} requests of the account
  * @returns {Screen}
  */
-function confirmScreen(wallet, order, isRequested, code) {
+function confirmScreen(wallet, order, requests) {
   const {to, amount, reference} = order;
-  const payments = [{to, amount}];
-  const mark = tagged('wallet-request', utf8(JSON.stringify([code, hex(to), amount, reference])));
-  // A member who was warned means to pay again.
-  const payload = () =>
-    code && wallet.has('books') && !warning.textContent
-      ? payloads.booking(payments, payloads.purpose({reference}), mark)
-      : {transfer: {payments, reference}};
   const address = wallet.client.addressText(to);
   const {feePerKibMin, membership} = wallet.client.charter.rules;
   const member = wallet.memberAt(address);
@@ -177,12 +140,15 @@ function confirmScreen(wallet, order, isRequested, code) {
       ? 'toFormer'
       : member.isMachine && 'toMachine';
   const warning = h('p', {class: 'bad', role: 'alert'});
-  const pay = confirmation('', () => sendOrPassOn(wallet, payload()));
+  const offer = h('div', {class: 'stack'});
+  const pay = confirmation('', () => sendOrPassOn(wallet, {transfer: {payments: [{to, amount}], reference}}));
   // Another tab may pay the same while this screen is open.
   const onChange = () => {
-    const text = repetition(wallet, wallet.account, order, isRequested) ?? '';
+    const {text = '', waiting} = repetition(wallet, wallet.account, order, requests) ?? {};
     if (pay.hasAttribute('aria-disabled') || (pay.textContent && warning.textContent === text)) return;
     fill(warning, text);
+    fill(offer, waiting && waitingButton(wallet, waiting));
+    offer.hidden = !waiting;
     fill(pay, t(text ? 'payAgain' : 'payAmount', {amount: wallet.amount(amount)}));
   };
   return {
@@ -199,7 +165,8 @@ function confirmScreen(wallet, order, isRequested, code) {
       ]),
       doubt && p(t(doubt), 'bad'),
       warning,
-      amount > (wallet.stored.proven?.units ?? 0) && p(t('usesCredit')),
+      offer,
+      creditNote(wallet, wallet.account, amount),
       p(t('irreversible'), 'quiet'),
       pay
     ]
@@ -215,8 +182,8 @@ export function payBackButton(wallet, id, body) {
   const own = hex(addressOf(account));
   const mistake = movements(body).find(({from, to}) => hex(to) === own && hex(from) !== own);
   if (!mistake || body.inherit || !wallet.has('books')) return false;
-  const corrected = wallet.history.map(line => hex(decode('Body', fromBase64(line.body)).booking?.corrects ?? []));
-  if (corrected.includes(id)) return p(t('paidBack'), 'good');
+  const moved = wallet.history.flatMap(line => movements(decode('Body', fromBase64(line.body))));
+  if (moved.some(({from, corrects = []}) => hex(from) === own && hex(corrects) === id)) return p(t('paidBack'), 'good');
   return button(t('payBack'), () => {
     demand(mistake.amount <= wallet.available, t('haveOnly', {amount: wallet.amount(wallet.available)}));
     open(
@@ -224,6 +191,7 @@ export function payBackButton(wallet, id, body) {
         account,
         units: mistake.amount,
         rows: [[t('to'), wallet.label(mistake.from)], ...purposeRows(mistake.purpose).slice(1)],
+        notes: [creditNote(wallet, account, mistake.amount)],
         label: t('payBack'),
         action: () => sendOrPassOn(wallet, payloads.payingBack(id, mistake))
       })
@@ -236,17 +204,27 @@ export function payBackButton(wallet, id, body) {
  * @param {Wallet} wallet
  * @param {Partial<Fields<'Body'>>} payload
  * @param {Uint8Array} [account]
- * @param {boolean} [needsText] whether the ledger takes no vote for it
+ * @param {object} [options]
+ * @param {boolean} [options.needsText] whether the ledger takes no vote for it
+ * @param {string} [options.alreadySent] tells the reader of the text what has not waited for it
  */
-export async function sendOrPassOn(wallet, payload, account = wallet.account, needsText = false) {
+export async function sendOrPassOn(wallet, payload, account = wallet.account, {needsText = false, alreadySent} = {}) {
   const {client, stored} = wallet;
   const mayBeShared = stored.proven?.hasSigners || !wallet.isOwn(account);
-  const body = mayBeShared && (await client.draft(payload, account).catch(() => undefined));
+  const draft = () => client.draft(payload, account);
+  const body = mayBeShared && (await draft().catch(() => undefined));
   const parts = stored.books?.privateDebts ? payloads.oneForEach(payload) : [payload];
-  if (body && body.signers && body.signers.needed > 1) {
+  if ((body ? (body.signers?.needed ?? 1) : wallet.signersNeeded(account)) > 1) {
     const canVote = !needsText && wallet.has('books') && wallet.members.some(member => member.key === hex(account));
-    const votes = parts.flatMap(part => payloads.cosign(account, part) ?? []);
-    if (!canVote || votes.length < parts.length) return signAndPassOn(wallet, {body});
+    const mark = payload.booking?.once;
+    const ended = mark
+      ? (await requestsOf(wallet, account)).filter(each => !each.periods && hex(termsOf(each).once ?? []) === hex(mark))
+      : [];
+    const votes = parts.flatMap(part => payloads.cosign(account, part, ended.length) ?? []);
+    // A vote can wait for a connection; a text needs the nonce now.
+    if (!canVote || votes.length < parts.length) {
+      return signAndPassOn(wallet, {body: body || (await draft())}, alreadySent);
+    }
     for (const vote of votes) await wallet.send(vote, wallet.key.publicKey);
   } else {
     for (const part of parts) await wallet.send(part, account);
@@ -256,22 +234,23 @@ export async function sendOrPassOn(wallet, payload, account = wallet.account, ne
 
 /**
  * Signs, and sends the transaction if that completes it.
- * @type {(wallet: Wallet, transaction: Signable) => Promise<void>}
+ * @type {(wallet: Wallet, transaction: Signable, alreadySent?: string) => Promise<void>}
  */
-export async function signAndPassOn(wallet, transaction) {
+export async function signAndPassOn(wallet, transaction, alreadySent) {
   const isComplete = transaction.approvals && missingSignatures(transaction) <= 0;
   const next = isComplete ? transaction : await signedAsync(transaction, wallet.key);
-  if (missingSignatures(next) > 0) return open(passOnScreen(next));
+  if (missingSignatures(next) > 0) return open(passOnScreen(next, alreadySent));
   await wallet.outbox.addSigned(next);
   wallet.refresh();
   return goHome();
 }
 
-/** @type {(transaction: Signable) => Screen} */
-const passOnScreen = transaction => ({
+/** @type {(transaction: Signable, alreadySent?: string) => Screen} */
+const passOnScreen = (transaction, alreadySent) => ({
   title: t('signaturesNeeded'),
   content: [
-    p(t('passOn', {count: missingSignatures(transaction)})),
+    alreadySent && p(alreadySent),
+    p(t(alreadySent ? 'passOnRest' : 'passOn', {count: missingSignatures(transaction)})),
     shared(requestText(transaction), t('requestToSign')),
     button(t('done'), goHome)
   ]

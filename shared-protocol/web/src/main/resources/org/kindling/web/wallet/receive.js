@@ -1,5 +1,4 @@
 // A request for a payment, as a QR code and a link, and the payments that arrive while it is shown.
-import {hex, random} from '../kindling/bytes.js';
 import {checkedReference, decode, fromBase64} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {facts, field, fill, form, h, p} from './dom.js';
@@ -42,8 +41,7 @@ export function receiveScreen(wallet) {
       pay: wallet.address,
       network: wallet.fingerprint.slice(0, 8),
       ...(units && {units: `${units}`}),
-      ...(text && {for: text}),
-      ...(units && wallet.has('books') && {id: hex(random(6))})
+      ...(text && {for: text})
     });
     asked = {units, text, timeMillis: Date.now(), earlier: new Set(wallet.history.map(line => line.id))};
     onChange();
@@ -60,11 +58,11 @@ export function receiveScreen(wallet) {
       arrivals,
       request,
       form(
-      t('askAmount'),
-      draw,
-      field(t('amount'), amount),
-      wallet.has('references') && field(t('reference'), reference)
-    ),
+        t('askAmount'),
+        draw,
+        field(t('amount'), amount),
+        wallet.has('references') && field(t('reference'), reference)
+      ),
       name ? p(t('payByName', {name}), 'quiet') : facts([[t('yourAddress'), wallet.address]])
     ]
   };

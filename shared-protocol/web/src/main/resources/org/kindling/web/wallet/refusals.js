@@ -62,6 +62,8 @@ export const CODES = {
   wrongDirection: 'wrong-direction not-a-party',
   alreadyBooked: 'already-booked',
   requestClosed: 'request-closed unknown-request not-due',
+  noSuchDebt: 'no-such-debt',
+  noAccess: 'no-access',
   signerRemoved: 'signer-removed',
   keptPrivate: 'private-debts'
 };

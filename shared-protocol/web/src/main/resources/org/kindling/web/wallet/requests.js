@@ -13,13 +13,14 @@ import {
   termsOf,
   transactionOf
 } from '../kindling/index.js';
-import {askScreen, orderScreen} from './asking.js';
+import {askScreen, orderScreen, overlapNote} from './asking.js';
 import {purposeRows, purposeText, scheduleText, termsText} from './deeds.js';
 import {button, confirmation, facts, folded, h, open, p} from './dom.js';
-import {actingFor, reviewScreen} from './fields.js';
+import {actingFor, creditNote, reviewScreen} from './fields.js';
 import {day, t} from './language.js';
 import {sendOrPassOn} from './pay.js';
 import {demand} from './refusals.js';
+import {requestsOf, twinOf, withUnsent} from './repeats.js';
 import {message, page} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -67,7 +68,7 @@ export function requestLine(wallet, request, account) {
   const note = termsText({purpose, schedule});
   const isToAnswer = hex(payer) === hex(account) && request.state === 'open' && !request.cosigned.length;
   const state = isToAnswer && !schedule.months ? t('payOrDecline') : stateText(wallet, request);
-  const show = () => open(requestScreen(wallet, request, account));
+  const show = async () => open(await requestScreen(wallet, request, account));
   return h(
     'li',
     {},
@@ -77,6 +78,10 @@ export function requestLine(wallet, request, account) {
     button(`${state} ›`, show, request.arrears ? 'plain bad' : 'plain')
   );
 }
+
+/** Leads from a new payment to an equal one that waits. @type {(wallet: Wallet, request: ProvenRequest) => Node} */
+export const waitingButton = (wallet, request) =>
+  button(t('openWaiting'), async () => open(await requestScreen(wallet, request, termsOf(request).payer)), 'main');
 
 /** What the accounts of this wallet should answer or have not paid, unless an answer is on its way. */
 export function waiting(/** @type {Wallet} */ wallet) {
@@ -92,14 +97,15 @@ export function waiting(/** @type {Wallet} */ wallet) {
   return requests.filter(each => !answered.includes(each.id) && (isUnanswered(each) || needsMoney(each)));
 }
 
-/** @type {(wallet: Wallet, request: ProvenRequest, account: Uint8Array) => Screen} */
-function requestScreen(wallet, request, account) {
+/** @type {(wallet: Wallet, request: ProvenRequest, account: Uint8Array) => Promise<Screen>} */
+async function requestScreen(wallet, request, account) {
   const terms = termsOf(request);
   const {payer, payee, amount, purpose, schedule} = terms;
   const {state, paid, periods, arrears, cosigned} = request;
   const isPayer = hex(payer) === hex(account);
   const isOrder = schedule.months > 0;
   const mustAnswer = isPayer && isUnanswered(request);
+  const twin = mustAnswer && isOrder && twinOf(terms, withUnsent(await requestsOf(wallet, account), []));
   const parties = /** @type {[string, string][]} */ ([
     [t('from'), wallet.label(addressOf(payer))],
     [t('to'), wallet.label(payee)]
@@ -121,12 +127,9 @@ function requestScreen(wallet, request, account) {
           label,
           // One of several signers cannot waive arrears.
           action: () =>
-            sendOrPassOn(
-              wallet,
-              payloads.answer(terms, action),
-              account,
-              action === 'withdraw' && !isUnanswered(request)
-            )
+            sendOrPassOn(wallet, payloads.answer(terms, action), account, {
+              needsText: action === 'withdraw' && !isUnanswered(request)
+            })
         })
       )
     );
@@ -155,11 +158,13 @@ function requestScreen(wallet, request, account) {
         [t('nextDay'), isOrder && state === 'active' && day(schedules.dateOf(schedule, paid))],
         [t('signedBy'), cosigned.map(key => wallet.label(addressOf(fromHex(key)))).join(', ')]
       ]),
+      twin && overlapNote(twin),
       mustAnswer && isOrder && arrears > 0 && p(t('dueAtOnce', due), 'bad'),
+      mustAnswer && creditNote(wallet, payer, isOrder ? arrears : amount),
       mustAnswer && p(t(isOrder ? 'consentOnce' : 'irreversible'), 'quiet'),
       isPayer && !mustAnswer && arrears > 0 && p(t('collectedLater', due)),
       mustAnswer && !cosigned.includes(hex(wallet.key.publicKey)) && confirmation(acceptLabel, accept),
-      mustAnswer && ending('decline', t('decline')),
+      (mustAnswer || (isPayer && !isOrder && state === 'active')) && ending('decline', t('decline')),
       !isPayer && (arrears > 0 || isUnanswered(request)) && button(t('remind'), remind, 'main'),
       isOrder && state === 'active' && ending('stop', t('stop'), t('arrearsStay')),
       !isPayer && isAlive(request) && ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due))

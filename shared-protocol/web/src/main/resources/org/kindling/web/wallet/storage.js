@@ -24,6 +24,7 @@ import {transact} from './database.js';
  * @property {string} [invitation] the link, until the join is final
  * @property {string} [account] the first key of another account for which this wallet signs
  * @property {string[]} [shared] the first keys of all such accounts that were opened here
+ * @property {Record<string, number>} [needed] how many sign for each of those, and for its own account
  * @property {Status} [proven]
  * @property {import('./books.js').KeptBooks} [books] from version 3 of the rules on
  * @property {import('../kindling/requests.js').ProvenRequest[]} [requests] what its accounts may still have to pay

@@ -1,6 +1,7 @@
 // Who signs for the treasury: the handover to the next treasurer, and several signatures.
 import {present} from '../kindling/codec.js';
-import {ROLES, addressOf, fromHex, hex, keysOf} from '../kindling/index.js';
+import {ACCOUNTS_MAX, ROLES, addressOf, entries, fromHex, hex, keysOf} from '../kindling/index.js';
+import {stateOf} from '../kindling/state.js';
 import {decision, decisionScreen} from './decisions.js';
 import {button, choice, field, fill, form, h, open, p, restart} from './dom.js';
 import {actingFor, memberPart, membersPart, nameOf, people, reviewScreen} from './fields.js';
@@ -27,13 +28,32 @@ const newKeys = (keys, needed, recoveryMillis) => ({
   setKeys: {signers: {needed, keys: [...keys].sort().map(fromHex)}, recoveryMillis}
 });
 
+/**
+ * For each key, the first key of the person who signs with it; the key itself if there is none.
+ * @type {(wallet: Wallet, keys: string[]) => Promise<(key: string) => string>}
+ */
+async function holders(wallet, keys) {
+  const first = people(wallet).map(member => member.key);
+  const found = new Map();
+  for (const rest = keys.every(key => first.includes(key)) ? [] : first.map(fromHex); rest.length;) {
+    const part = rest.splice(0, ACCOUNTS_MAX);
+    const state = stateOf(await wallet.client.prove(part.map(key => entries.keyChanges(addressOf(key)))));
+    for (const member of part.filter(key => state.keyChanges(addressOf(key)))) {
+      const {keys: later} = (await keysOf(wallet.client, member)).signers;
+      if (later.length === 1) found.set(hex(later[0]), hex(member));
+    }
+  }
+  return key => (first.includes(key) ? key : (found.get(key) ?? key));
+}
+
 /** @type {(wallet: Wallet, keys: string[]) => string} */
 const names = (wallet, keys) => keys.map(key => wallet.label(addressOf(fromHex(key)))).join(', ');
 
-/** @type {(wallet: Wallet) => Screen} */
-export function signersScreen(wallet) {
+/** @type {(wallet: Wallet) => Promise<Screen>} */
+export async function signersScreen(wallet) {
   const account = present(wallet.treasury);
-  const {signers, needed} = present(wallet.stored.books?.control);
+  const {signers: signing, needed} = present(wallet.stored.books?.control);
+  const signers = signing.map(await holders(wallet, signing));
   const who = membersPart(wallet, t('whoSigns'), people(wallet), member => signers.includes(member.key));
   const count = choice([1, 2, 3].map(each => [each, String(each)]));
   count.value = String(Math.max(2, Math.min(needed, 3)));
@@ -52,7 +72,7 @@ export function signersScreen(wallet) {
             t('noLongerSigns'),
             names(
               wallet,
-              signers.filter(key => !keys.includes(key))
+              signers.filter(key => !chosen.some(member => member.key === key))
             )
           ]
         ],
@@ -91,20 +111,28 @@ export function handOverScreen(wallet) {
     const promotion =
       wallet.isAdmin && lacksRole && (await decision(wallet, {member: fromHex(key), role: ROLES.admin}));
     const isPromoted = promotion && promotion.missing <= 0;
+    const name = nameOf(wallet, member);
+    const holder = await holders(wallet, keys);
     const action = async () => {
       if (isPromoted) await wallet.send({memberChange: promotion.change}, wallet.key.publicKey);
-      await sendOrPassOn(wallet, newKeys(keys, signers.needed, recoveryMillis), account);
-      if (signers.needed === 1) restart(progressScreen(wallet, nameOf(wallet, member), key));
+      const alreadySent = isPromoted ? t('promotionSent', {name}) : undefined;
+      await sendOrPassOn(wallet, newKeys(keys, signers.needed, recoveryMillis), account, {alreadySent});
+      if (signers.needed === 1) restart(progressScreen(wallet, name, key));
     };
+    const signing = names(wallet, keys.map(holder));
     open(
       reviewScreen(wallet, {
         account,
         rows: [
-          [t('successor'), nameOf(wallet, member)],
-          [t('whoSigns'), keys.length > 1 && t('someOf', {count: signers.needed, keys: names(wallet, keys)})],
+          [t('successor'), name],
+          [t('whoSigns'), keys.length > 1 && t('someOf', {count: signers.needed, keys: signing})],
           [t('role'), isPromoted && t('roleAdmin')]
         ],
-        notes: [p(t('handOverWarning'), 'bad'), lacksRole && !isPromoted && p(t('promoteLater'))],
+        notes: [
+          p(t('handOverWarning'), 'bad'),
+          lacksRole && !isPromoted && p(t('promoteLater')),
+          isPromoted && signers.needed > 1 && p(t('promotedAtOnce', {name}))
+        ],
         label: t('handOver'),
         action
       })

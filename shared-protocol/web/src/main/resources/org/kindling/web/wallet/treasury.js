@@ -2,12 +2,15 @@
 import {present} from '../kindling/codec.js';
 import {fromHex, hex, isUnanswered, listRequests, payloads, termsOf} from '../kindling/index.js';
 import {newDuesScreen} from './asking.js';
+import {debtOf} from './decisions.js';
 import {KIND_WORDS, purposeRows} from './deeds.js';
 import {button, fill, folded, form, h, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
-import {repetition, sendOrPassOn} from './pay.js';
-import {isAlive, requestLine, requestsScreen} from './requests.js';
+import {sendOrPassOn} from './pay.js';
+import {demand} from './refusals.js';
+import {repetition, requestsOf} from './repeats.js';
+import {isAlive, requestLine, requestsScreen, waitingButton} from './requests.js';
 import {limitScreen, privacyScreen} from './settings.js';
 import {message, page} from './sharing.js';
 import {statementScreen} from './statement.js';
@@ -43,15 +46,18 @@ export function treasuryScreen(wallet) {
   const loaded = wallet.loadMembers().catch(() => undefined);
   const treasury = present(wallet.treasury);
   const card = h('section', {class: 'card club'});
-  const {signsForTreasury: signs, isAdmin} = wallet;
+  const choices = h('div', {class: 'stack'});
   /** @type {(label: string, screen: () => Screen | Promise<Screen>, style?: string) => HTMLElement} */
   const to = (label, screen, style) => button(label, async () => open(await loaded.then(screen)), style);
   const isPrivate = wallet.client.charter.rules.membership?.access === PRIVATE_ACCESS;
-  return {
-    title: t('treasury'),
-    onChange: () => fill(card, totalsLines(wallet)),
-    content: [
-      card,
+  let shown = '';
+  const onChange = () => {
+    fill(card, totalsLines(wallet));
+    const {signsForTreasury: signs, isAdmin} = wallet;
+    if (shown === `${signs} ${isAdmin}`) return;
+    shown = `${signs} ${isAdmin}`;
+    fill(
+      choices,
       signs
         ? h(
             'div',
@@ -70,8 +76,9 @@ export function treasuryScreen(wallet) {
       isAdmin && isPrivate && to(t('privateDebts'), () => privacyScreen(wallet)),
       signs && to(t('signatures'), () => signersScreen(wallet)),
       signs && to(t('handOver'), () => handOverScreen(wallet))
-    ]
+    );
   };
+  return {title: t('treasury'), onChange, content: [card, choices]};
 }
 
 /**
@@ -87,16 +94,19 @@ export function bookingScreen(wallet, kind, member) {
   const debt = kind === 'write-off' && member?.debt;
   const amount = amountPart(wallet, t('amount'), debt ? typedAmount(wallet.client.unit, debt) : '');
   const why = purposePart(wallet, [kind]);
-  const review = () => {
+  const review = async () => {
     const payment = {to: wallet.client.parseAddress(who.read().address), amount: amount.read()};
     const purpose = why.read();
-    const warning = repetition(wallet, account, {...payment, reference: purpose.reference}, false);
+    const most = kind === 'write-off' ? await debtOf(wallet, fromHex(who.read().key), debt || 0) : Infinity;
+    demand(payment.amount <= most, t('owesOnly', {amount: wallet.amount(Math.min(most, payment.amount))}));
+    const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
+    const {text, waiting} = repetition(wallet, account, {...payment, reference: purpose.reference}, requests) ?? {};
     open(
       reviewScreen(wallet, {
         account,
         units: payment.amount,
         rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose)],
-        notes: [warning && p(warning, 'bad')],
+        notes: [text && p(text, 'bad'), waiting && waitingButton(wallet, waiting)],
         label: t('book'),
         action: () => sendOrPassOn(wallet, payloads.booking([payment], purpose), account)
       })
@@ -129,7 +139,6 @@ async function duesScreen(wallet) {
     .sort((a, b) => order.indexOf(payers[all.indexOf(a)]) - order.indexOf(payers[all.indexOf(b)]));
   const late = shown.filter(request => request.arrears || isUnanswered(request) || request.state === 'declined');
   const others = shown.filter(request => !late.includes(request));
-  const paying = payers.filter((_, i) => isAlive(all[i]) && all[i].state !== 'stopped');
   const arrears = wallet.amount(late.reduce((sum, request) => sum + request.arrears, 0));
   /** @param {typeof all} some */
   const list = some => h('ul', {class: 'list'}, ...some.map(request => requestLine(wallet, request, treasury)));
@@ -149,7 +158,7 @@ async function duesScreen(wallet) {
       late.length > 0 && list(late),
       late.length > 0 && button(t('remind'), remind, 'main'),
       others.length > 0 && folded(t('nothingDue', {count: others.length}), list(others)),
-      button(t('newDues'), () => open(newDuesScreen(wallet, treasury, paying)), all.length ? '' : 'main')
+      button(t('newDues'), () => open(newDuesScreen(wallet, treasury)), all.length ? '' : 'main')
     ]
   };
 }

@@ -127,6 +127,17 @@ export class Wallet {
     return Boolean(this.stored.books?.control?.signers.includes(hex(this.key.publicKey)));
   }
 
+  /** How many had to sign for an account when that was last proven. @param {Uint8Array} key */
+  signersNeeded(key) {
+    const {books, needed} = this.stored;
+    return (this.isTreasury(key) ? books?.control?.needed : needed?.[hex(key)]) ?? 1;
+  }
+
+  /** The clock of this device may be behind that of the ledger. */
+  get nowMillis() {
+    return Math.max(Date.now(), this.stored.proven?.timeMillis ?? 0);
+  }
+
   /** The first keys, in hex, of the accounts for which this wallet acts; the shown one is first. */
   get accounts() {
     const treasury = this.signsForTreasury ? [hex(this.treasury ?? [])] : [];
@@ -330,11 +341,18 @@ export class Wallet {
     await storage.load();
     await this.#prove();
     const before = this.stored.outbox.length;
-    await this.outbox.flush(async transaction => {
-      // Otherwise the request would wait again for a moment.
-      if (transaction.body.answer ?? transaction.body.cosign) await this.#loadBooks();
-      await this.#keep([transaction]);
-    });
+    /** What cannot be sent must not keep the rest out of date. @type {unknown} */
+    let postponed;
+    try {
+      await this.outbox.flush(async transaction => {
+        // Otherwise the request would wait again for a moment.
+        if (transaction.body.answer ?? transaction.body.cosign) await this.#loadBooks();
+        await this.#keep([transaction]);
+      });
+    } catch (error) {
+      if (hasCode(error, 'unreachable')) throw error;
+      postponed = error;
+    }
     this.#isDue ||= this.stored.outbox.length < before;
     if (this.has('books')) await this.#loadBooks();
     await this.#keep(await this.#page(undefined));
@@ -344,6 +362,7 @@ export class Wallet {
       this.#namedUpTo = newest;
     }
     if (this.client.charter.rules.voting === undefined) await this.#dropReverted();
+    if (postponed) throw postponed;
   }
 
   async #loadBooks() {

@@ -102,6 +102,9 @@ export default {
   refused: 'Abgelehnt.',
   notMade: 'Nicht ausgeführt.',
   unproven: 'Nicht bestätigt. Sieh auf dein Guthaben, bevor du es wiederholst.',
+  unseen:
+    'Diese Wallet unterschreibt nicht mehr für das Konto und sieht nicht, ob dies ausgeführt wurde. Frage, wer ' +
+    'jetzt unterschreibt.',
   cancel: 'Abbrechen',
   dismiss: 'Ausblenden',
   toName: 'An {name}',
@@ -137,6 +140,10 @@ export default {
   payAgain: '{amount} erneut zahlen',
   paidOn: 'Das hast du schon gezahlt, am {time}.',
   paidOnItsWay: 'Das hast du schon gezahlt. Die Zahlung ist unterwegs.',
+  paidBefore: 'Dieses Konto hat eine gleiche Zahlung schon gemacht.',
+  signedOn: 'Du hast am {time} eine gleiche Zahlung unterschrieben. Sie kann ausgeführt sein.',
+  equalWaits: 'Eine gleiche Zahlung wartet schon. Eine zweite würde zusätzlich gezahlt.',
+  openWaiting: 'Zur wartenden Zahlung',
   toStranger: 'Dieses Konto gehört zu keinem Mitglied, das diese Wallet kennt.',
   toMachine: 'Das ist ein Gerät des Vereins, keine Person und nicht die Kasse. Frage den Kassenwart, bevor du zahlst.',
   toFormer: 'Diese Person ist kein Mitglied mehr und kann das Geld vielleicht nicht nutzen.',
@@ -163,6 +170,9 @@ export default {
   passOn:
     'Noch ist nichts gesendet. Fehlende Signaturen: {count}. Gib den anderen das hier für „Mitzeichnen“ in ihrer ' +
     'Wallet. Es verfällt, wenn das Konto vorher etwas anderes sendet.',
+  passOnRest:
+    'Fehlende Signaturen: {count}. Gib den anderen das hier für „Mitzeichnen“ in ihrer Wallet. Es verfällt, wenn ' +
+    'das Konto vorher etwas anderes sendet.',
   requestToSign: 'Bitte um Signatur',
   account: 'Konto',
   paysTo: 'Zahlt {amount} an',
@@ -416,6 +426,8 @@ export default {
   payBy: 'Zu zahlen bis',
   optionalPayBy: 'Zu zahlen bis (optional)',
   sendRequest: 'Anfrage senden',
+  askedBefore: 'Dafür schon angefragt: {names}. Diese Anfrage kommt hinzu.',
+  overlaps: 'Andere Zahlungen dieser Art decken einen Teil dieser Zeit ab ({periods}). Diese kämen hinzu.',
   toPay: 'Zu zahlen',
   toReceive: 'Bei anderen angefordert',
   ended: 'Bezahlt oder beendet',
@@ -477,7 +489,11 @@ export default {
   correctionHow: 'Das erhöht ein Guthaben. Um eines zu senken, fordere das Geld unter „Anfragen“ an.',
   newDues: 'Beiträge einrichten',
   duesHow: 'Jedes Mitglied stimmt einmal in seiner Wallet zu. Dann werden die Beiträge von selbst gezahlt.',
-  duesRun: 'Mitglieder mit laufenden Beiträgen sind nicht angehakt: Neue kämen hinzu.',
+  duesAsked:
+    'Diese Mitglieder wurden für einen Teil dieser Zeit in dieser Kategorie schon angefragt und bleiben außen vor. ' +
+    'Wen du anhakst, zahlt vielleicht doppelt.',
+  askAgain: 'Trotzdem noch einmal anfragen',
+  leftOut: 'Ausgelassen',
   notPaid: 'Nicht zugestimmt oder nicht gezahlt: {count} von {all}',
   nothingDue: 'Nichts fällig: {count}',
   formerMembers: 'Ehemalige mit Guthaben oder Schulden',
@@ -486,6 +502,17 @@ export default {
   unpaidRequests: 'Offene Beiträge und überfällige Anfragen',
   debtStays: 'Die Schuld bleibt in der Mitgliederliste, bis sie bezahlt oder erlassen ist.',
   writeOffToo: 'Die {amount} erlassen',
+  owesOnly: 'Dieses Mitglied schuldet nur {amount}.',
+  payOutFirst:
+    'Zahle das Guthaben vor dem Entfernen aus: Frage es unter „Kasse“, „Anfragen“ als „Auszahlung“ beim Mitglied an ' +
+    'und warte auf die Antwort.',
+  ordersStop: 'Beiträge und Daueraufträge von diesem Mitglied und an es enden. Was schon fällig ist, bleibt fällig.',
+  locksTreasury:
+    'Ohne die Unterschrift dieses Mitglieds kann die Kasse nicht zahlen. Wer für sie unterschreibt, sollte erst ' +
+    'unter „Unterschriften“ andere wählen. Sonst müssen die Admins sie wiederherstellen, und das dauert Tage.',
+  stillSigns:
+    'Dieses Mitglied unterschreibt mit einem späteren Schlüssel für die Kasse. Ändere das zuerst unter ' +
+    '„Unterschriften“.',
   settings: 'Einstellungen',
   creditLimit: 'Kreditlimit',
   limitHow: 'So viel darf jedes Mitglied dem Verein schulden. Ein eigenes Limit gibt es unter „Mitglieder“.',
@@ -524,6 +551,8 @@ export default {
   successor: 'Nächster Kassenwart',
   handOverWarning: 'Danach unterschreibt diese Wallet nicht mehr für die Kasse.',
   promoteLater: 'Um einzuladen, muss der nächste Kassenwart unter „Mitglieder“ auch Admin werden.',
+  promotedAtOnce: '{name} wird sofort Admin, bekommt die Kasse aber erst, wenn die anderen unterschrieben haben.',
+  promotionSent: 'Die Entscheidung, die {name} zum Admin macht, ist gesendet. Die Übergabe noch nicht.',
   handedOver: '✓ {name} unterschreibt jetzt für die Kasse.',
   resign: 'Admin-Rolle abgeben',
   treasuryRecovery: 'Die Admins geben die Kasse einem neuen Schlüssel, frühestens am {time}.',
@@ -557,7 +586,11 @@ export default {
   treasuryNamed: 'Der Verein hat schon eine Kasse.',
   wrongDirection: 'Dieses Konto kann das nicht.',
   alreadyBooked: 'Das ist schon geschehen und zählt nur einmal.',
-  requestClosed: 'Diese Anfrage wurde schon bezahlt, abgelehnt oder zurückgezogen.',
+  requestClosed: 'Diese Anfrage wurde schon beantwortet oder zurückgezogen. Eine Zustimmung oder Zahlung gilt weiter.',
+  noSuchDebt:
+    'Das Mitglied schuldet inzwischen weniger, daher wurde nichts erlassen. Sieh unter „Mitglieder“ auf sein ' +
+    'Guthaben.',
+  noAccess: 'Diese Wallet unterschreibt nicht mehr für das Konto.',
   signerRemoved: 'Ein ehemaliges Mitglied kann für dieses Konto nicht unterschreiben. Frage einen Admin.',
   keptPrivate: 'In diesem Verein sehen das nur der Kassenwart und die Admins.'
 };

@@ -96,6 +96,7 @@ export default {
   refused: 'Refused.',
   notMade: 'Not made.',
   unproven: 'Not confirmed. Look at your balance before you repeat it.',
+  unseen: 'This wallet no longer signs for the account, and cannot see whether this was made. Ask the new signer.',
   cancel: 'Cancel',
   dismiss: 'Dismiss',
   toName: 'To {name}',
@@ -130,6 +131,10 @@ export default {
   payAgain: 'Pay {amount} again',
   paidOn: 'You have paid this already, on {time}.',
   paidOnItsWay: 'You have paid this already. That payment is on its way.',
+  paidBefore: 'This account has made an equal payment before.',
+  signedOn: 'You signed an equal payment on {time}. It may have been made.',
+  equalWaits: 'An equal payment waits already. A second one would be paid, too.',
+  openWaiting: 'Go to the one that waits',
   toStranger: 'This account belongs to no member that this wallet knows.',
   toMachine: 'This is a machine of the club, not a person and not the treasury. Ask the treasurer before you pay.',
   toFormer: 'This person is no longer a member, and may be unable to use the money.',
@@ -156,6 +161,9 @@ export default {
   passOn:
     'Nothing is sent yet: {count} more must sign. Give them this for “Co-sign” in their wallets. It is void if ' +
     'the account sends something else first.',
+  passOnRest:
+    '{count} more must sign. Give them this for “Co-sign” in their wallets. It is void if the account sends ' +
+    'something else first.',
   requestToSign: 'Request to sign',
   account: 'Account',
   paysTo: 'Pays {amount} to',
@@ -398,6 +406,8 @@ export default {
   payBy: 'To pay by',
   optionalPayBy: 'To pay by (optional)',
   sendRequest: 'Send the request',
+  askedBefore: 'Asked for this before: {names}. This request comes on top.',
+  overlaps: 'Other payments of this kind cover some of this time ({periods}). These would come on top.',
   toPay: 'To pay',
   toReceive: 'Asked of others',
   ended: 'Paid or ended',
@@ -458,7 +468,11 @@ export default {
   correctionHow: 'This raises a member’s balance. To lower one, ask for the money under “Requests”.',
   newDues: 'Set up dues',
   duesHow: 'Each member agrees once, in their wallet. The dues are then paid by themselves.',
-  duesRun: 'Members whose dues still run are not ticked: new dues would come on top.',
+  duesAsked:
+    'These members were asked for some of these periods in this category before, and are left out. Whoever you tick ' +
+    'may pay twice.',
+  askAgain: 'Ask again anyway',
+  leftOut: 'Left out',
   notPaid: 'Not agreed or not paid: {count} of {all}',
   nothingDue: 'Nothing due: {count}',
   formerMembers: 'Former members with money or debts',
@@ -467,6 +481,15 @@ export default {
   unpaidRequests: 'Unpaid dues and overdue requests',
   debtStays: 'The debt stays in the list of members until it is paid or written off.',
   writeOffToo: 'Write off the {amount}',
+  owesOnly: 'This member owes only {amount}.',
+  payOutFirst:
+    'Pay the balance out before the removal: under “Treasury”, “Requests”, ask the member for it as “Cash paid ' +
+    'out”, and wait for the answer.',
+  ordersStop: 'Dues and standing orders from and to this member stop. What is due already stays due.',
+  locksTreasury:
+    'Without this member’s signature the treasury cannot pay. Its signers should first choose others under ' +
+    '“Signatures”. Otherwise the administrators must recover it, which takes days.',
+  stillSigns: 'This member signs for the treasury with a later key. Change that first, under “Signatures”.',
   settings: 'Settings',
   creditLimit: 'Credit limit',
   limitHow: 'How much each member may owe the club. A member can get a limit of their own under “Members”.',
@@ -506,6 +529,8 @@ export default {
   successor: 'Next treasurer',
   handOverWarning: 'Afterwards this wallet no longer signs for the treasury.',
   promoteLater: 'To invite members, the next treasurer must also be made an administrator, under “Members”.',
+  promotedAtOnce: '{name} becomes an administrator at once, but gets the treasury only when the others have signed.',
+  promotionSent: 'The decision that makes {name} an administrator is sent. The handover is not.',
   handedOver: '✓ {name} now signs for the treasury.',
   resign: 'Stop being an administrator',
   treasuryRecovery: 'The administrators are giving the treasury to a new key, on {time} at the earliest.',
@@ -538,7 +563,10 @@ export default {
   treasuryNamed: 'The club has a treasury already.',
   wrongDirection: 'This account cannot do that.',
   alreadyBooked: 'This was done before, and counts only once.',
-  requestClosed: 'This request was paid, declined or withdrawn before.',
+  requestClosed: 'This request was answered or withdrawn before. If it was agreed to or paid, that still holds.',
+  noSuchDebt:
+    'The member owes less than this by now, so nothing was written off. Look at their balance under “Members”.',
+  noAccess: 'This wallet no longer signs for the account.',
   signerRemoved: 'A former member cannot sign for this account. Ask an administrator.',
   keptPrivate: 'In this club, only the treasurer and the administrators can see that.'
 };

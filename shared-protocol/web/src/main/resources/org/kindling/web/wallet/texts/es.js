@@ -100,6 +100,7 @@ export default {
   refused: 'Rechazado.',
   notMade: 'No realizado.',
   unproven: 'Sin confirmar. Mira tu saldo antes de repetirlo.',
+  unseen: 'Este monedero ya no firma por la cuenta y no puede ver si esto se realizó. Pregunta a quien firma ahora.',
   cancel: 'Cancelar',
   dismiss: 'Ocultar',
   toName: 'Para {name}',
@@ -134,6 +135,10 @@ export default {
   payAgain: 'Pagar {amount} otra vez',
   paidOn: 'Ya has pagado esto, el {time}.',
   paidOnItsWay: 'Ya has pagado esto. Ese pago está en camino.',
+  paidBefore: 'Esta cuenta ya ha hecho un pago igual.',
+  signedOn: 'Firmaste un pago igual el {time}. Puede que se haya realizado.',
+  equalWaits: 'Ya hay un pago igual en espera. Un segundo se pagaría también.',
+  openWaiting: 'Ir al que está en espera',
   toStranger: 'Esta cuenta no es de ningún miembro que este monedero conozca.',
   toMachine: 'Esto es una máquina del club, no una persona ni la tesorería. Pregunta al tesorero antes de pagar.',
   toFormer: 'Esta persona ya no es miembro y quizá no pueda usar el dinero.',
@@ -160,6 +165,9 @@ export default {
   passOn:
     'Aún no se ha enviado nada. Firmas que faltan: {count}. Da esto a los demás para «Cofirmar» en su monedero. ' +
     'Se anula si la cuenta envía otra cosa antes.',
+  passOnRest:
+    'Firmas que faltan: {count}. Da esto a los demás para «Cofirmar» en su monedero. Se anula si la cuenta envía ' +
+    'otra cosa antes.',
   requestToSign: 'Solicitud de firma',
   account: 'Cuenta',
   paysTo: 'Paga {amount} a',
@@ -406,6 +414,8 @@ export default {
   payBy: 'Pagar hasta el',
   optionalPayBy: 'Pagar hasta el (opcional)',
   sendRequest: 'Enviar la solicitud',
+  askedBefore: 'Esto ya se pidió a: {names}. Esta solicitud se suma.',
+  overlaps: 'Otros pagos de este tipo cubren parte de este tiempo ({periods}). Estos se sumarían.',
   toPay: 'Por pagar',
   toReceive: 'Pedido a otros',
   ended: 'Pagado o terminado',
@@ -466,7 +476,11 @@ export default {
   correctionHow: 'Esto sube un saldo. Para bajarlo, pide el dinero en «Solicitudes».',
   newDues: 'Crear cuotas',
   duesHow: 'Cada miembro acepta una vez, en su monedero. Después las cuotas se pagan solas.',
-  duesRun: 'Los miembros con cuotas en curso no están marcados: las nuevas se sumarían.',
+  duesAsked:
+    'A estos miembros ya se les pidió parte de estos periodos en esta categoría, y quedan fuera. Quien marques ' +
+    'puede pagar dos veces.',
+  askAgain: 'Pedir de nuevo de todos modos',
+  leftOut: 'Quedan fuera',
   notPaid: 'Sin aceptar o sin pagar: {count} de {all}',
   nothingDue: 'Nada pendiente: {count}',
   formerMembers: 'Antiguos miembros con saldo o deuda',
@@ -475,6 +489,16 @@ export default {
   unpaidRequests: 'Cuotas impagadas y solicitudes vencidas',
   debtStays: 'La deuda sigue en la lista de miembros hasta que se pague o se condone.',
   writeOffToo: 'Condonar los {amount}',
+  owesOnly: 'Este miembro solo debe {amount}.',
+  payOutFirst:
+    'Paga el saldo antes de la baja: en «Caja», «Solicitudes», pídeselo al miembro como «Retirada» y espera su ' +
+    'respuesta.',
+  ordersStop:
+    'Las cuotas y los pagos periódicos de este miembro y hacia él se detienen. Lo ya vencido se sigue debiendo.',
+  locksTreasury:
+    'Sin la firma de este miembro, la caja no puede pagar. Sus firmantes deberían elegir antes a otros en «Firmas». ' +
+    'Si no, los admins tendrán que recuperarla, y eso tarda días.',
+  stillSigns: 'Este miembro firma por la caja con una clave posterior. Cámbialo antes en «Firmas».',
   settings: 'Ajustes',
   creditLimit: 'Límite de crédito',
   limitHow: 'Lo que cada miembro puede deber al club. En «Miembros» se fija un límite propio.',
@@ -513,6 +537,8 @@ export default {
   successor: 'Próximo tesorero',
   handOverWarning: 'Después, este monedero ya no firma por la caja.',
   promoteLater: 'Para invitar, el próximo tesorero debe ser nombrado también admin, en «Miembros».',
+  promotedAtOnce: '{name} pasa a ser admin de inmediato, pero solo recibe la caja cuando los demás hayan firmado.',
+  promotionSent: 'La decisión que hace admin a {name} se ha enviado. El traspaso, todavía no.',
   handedOver: '✓ {name} firma ahora por la caja.',
   resign: 'Dejar de ser admin',
   treasuryRecovery: 'Los admins van a dar la caja a una clave nueva, como pronto el {time}.',
@@ -545,7 +571,9 @@ export default {
   treasuryNamed: 'El club ya tiene una caja.',
   wrongDirection: 'Esta cuenta no puede hacer eso.',
   alreadyBooked: 'Esto ya se hizo, y solo cuenta una vez.',
-  requestClosed: 'Esta solicitud ya se pagó, se rechazó o se retiró.',
+  requestClosed: 'Esta solicitud ya se respondió o se retiró. Si se aceptó o se pagó, eso sigue valiendo.',
+  noSuchDebt: 'El miembro ya debe menos, así que no se ha condonado nada. Mira su saldo en «Miembros».',
+  noAccess: 'Este monedero ya no firma por la cuenta.',
   signerRemoved: 'Un antiguo miembro no puede firmar por esta cuenta. Pregunta a un admin.',
   keptPrivate: 'En este club, solo el tesorero y los admins pueden verlo.'
 };

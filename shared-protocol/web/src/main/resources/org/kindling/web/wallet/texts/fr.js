@@ -102,6 +102,9 @@ export default {
   refused: 'Refusé.',
   notMade: 'Non effectué.',
   unproven: 'Non confirmé. Regardez votre solde avant de recommencer.',
+  unseen:
+    'Ce portefeuille ne signe plus pour ce compte et ne voit pas si cela a été effectué. Demandez au nouveau ' +
+    'signataire.',
   cancel: 'Annuler',
   dismiss: 'Masquer',
   toName: 'À {name}',
@@ -136,6 +139,10 @@ export default {
   payAgain: 'Payer à nouveau {amount}',
   paidOn: 'Vous avez déjà payé ceci, le {time}.',
   paidOnItsWay: 'Vous avez déjà payé ceci. Ce paiement est en route.',
+  paidBefore: 'Ce compte a déjà fait un paiement identique.',
+  signedOn: 'Vous avez signé un paiement identique le {time}. Il a peut-être été effectué.',
+  equalWaits: 'Un paiement identique attend déjà. Un second serait payé en plus.',
+  openWaiting: 'Voir celui qui attend',
   toStranger: 'Ce compte n’appartient à aucun membre connu de ce portefeuille.',
   toMachine: 'Ceci est une machine du club, ni une personne ni la caisse. Demandez au trésorier avant de payer.',
   toFormer: 'Cette personne n’est plus membre, et ne pourra peut-être pas utiliser l’argent.',
@@ -162,6 +169,9 @@ export default {
   passOn:
     'Rien n’est encore envoyé. Signatures manquantes : {count}. Donnez ceci aux autres pour « Cosigner » dans ' +
     'leur portefeuille. C’est caduc si le compte envoie autre chose avant.',
+  passOnRest:
+    'Signatures manquantes : {count}. Donnez ceci aux autres pour « Cosigner » dans leur portefeuille. C’est caduc ' +
+    'si le compte envoie autre chose avant.',
   requestToSign: 'Demande de signature',
   account: 'Compte',
   paysTo: 'Paie {amount} à',
@@ -412,6 +422,8 @@ export default {
   payBy: 'À payer avant le',
   optionalPayBy: 'À payer avant le (facultatif)',
   sendRequest: 'Envoyer la demande',
+  askedBefore: 'Déjà sollicités pour cela : {names}. Cette demande s’y ajoute.',
+  overlaps: 'D’autres paiements de ce type couvrent une partie de cette période ({periods}). Ceux-ci s’y ajouteraient.',
   toPay: 'À payer',
   toReceive: 'Demandé aux autres',
   ended: 'Payé ou terminé',
@@ -475,7 +487,11 @@ export default {
   correctionHow: 'Ceci augmente un solde. Pour en baisser un, demandez l’argent sous « Demandes ».',
   newDues: 'Créer des cotisations',
   duesHow: 'Chaque membre accepte une fois, dans son portefeuille. Les cotisations se paient ensuite seules.',
-  duesRun: 'Les membres dont la cotisation court ne sont pas cochés : la nouvelle s’y ajouterait.',
+  duesAsked:
+    'Ces membres ont déjà été sollicités pour une partie de cette période dans cette catégorie, et sont laissés de ' +
+    'côté. Ceux que vous cochez risquent de payer deux fois.',
+  askAgain: 'Redemander quand même',
+  leftOut: 'Laissés de côté',
   notPaid: 'Pas accepté ou pas payé : {count} sur {all}',
   nothingDue: 'Rien de dû : {count}',
   formerMembers: 'Anciens membres avec solde ou dette',
@@ -484,6 +500,16 @@ export default {
   unpaidRequests: 'Cotisations impayées et demandes en retard',
   debtStays: 'La dette reste dans la liste des membres jusqu’à son paiement ou sa remise.',
   writeOffToo: 'Remettre la dette de {amount}',
+  owesOnly: 'Ce membre ne doit que {amount}.',
+  payOutFirst:
+    'Versez le solde avant de retirer le membre : sous « Caisse », « Demandes », demandez-le-lui comme « Retrait », ' +
+    'et attendez sa réponse.',
+  ordersStop:
+    'Les cotisations et paiements réguliers de ce membre et vers lui s’arrêtent. Ce qui est déjà dû reste dû.',
+  locksTreasury:
+    'Sans la signature de ce membre, la caisse ne peut pas payer. Ses signataires devraient d’abord en choisir ' +
+    'd’autres sous « Signatures ». Sinon les admins devront la récupérer, ce qui prend des jours.',
+  stillSigns: 'Ce membre signe pour la caisse avec une clé plus récente. Changez cela d’abord, sous « Signatures ».',
   settings: 'Réglages',
   creditLimit: 'Découvert autorisé',
   limitHow: 'Ce que chaque membre peut devoir au club. Une limite personnelle se règle sous « Membres ».',
@@ -522,6 +548,8 @@ export default {
   successor: 'Prochain trésorier',
   handOverWarning: 'Ensuite, ce portefeuille ne signe plus pour la caisse.',
   promoteLater: 'Pour inviter, le prochain trésorier doit aussi être nommé admin, sous « Membres ».',
+  promotedAtOnce: '{name} devient admin tout de suite, mais ne reçoit la caisse que lorsque les autres ont signé.',
+  promotionSent: 'La décision qui fait de {name} un admin est envoyée. La transmission ne l’est pas.',
   handedOver: '✓ {name} signe désormais pour la caisse.',
   resign: 'Ne plus être admin',
   treasuryRecovery: 'Les admins vont confier la caisse à une nouvelle clé, au plus tôt le {time}.',
@@ -555,7 +583,9 @@ export default {
   treasuryNamed: 'Le club a déjà une caisse.',
   wrongDirection: 'Ce compte ne peut pas faire cela.',
   alreadyBooked: 'C’est déjà fait, et cela ne compte qu’une fois.',
-  requestClosed: 'Cette demande a déjà été payée, refusée ou retirée.',
+  requestClosed: 'Cette demande a déjà reçu une réponse ou a été retirée. Un accord ou un paiement reste valable.',
+  noSuchDebt: 'Le membre doit désormais moins que cela : rien n’a été remis. Regardez son solde sous « Membres ».',
+  noAccess: 'Ce portefeuille ne signe plus pour ce compte.',
   signerRemoved: 'Un ancien membre ne peut pas signer pour ce compte. Demandez à un admin.',
   keptPrivate: 'Dans ce club, seuls le trésorier et les admins peuvent le voir.'
 };

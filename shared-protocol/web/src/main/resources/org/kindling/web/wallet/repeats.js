@@ -1,0 +1,133 @@
+// Finds what a new payment, request or order would repeat.
+import {
+  addressOf,
+  decode,
+  fromBase64,
+  fromHex,
+  hex,
+  isOpen,
+  listRequests,
+  movements,
+  payloads,
+  requestId,
+  schedules,
+  termsOf,
+  transactionOf
+} from '../kindling/index.js';
+import {t, when} from './language.js';
+
+/** @import {Fields} from '../kindling/schema.js' */
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {import('../kindling/requests.js').ProvenRequest} ProvenRequest */
+/** @typedef {{to: Uint8Array, amount: number, reference: string}} Order */
+/** @typedef {{terms: Fields<'Request'>, periods: number}} Earlier `periods`: how many are paid, or still can be */
+
+/** For this long, an equal payment without a request or a reference counts as a repetition. */
+const REPETITION_MILLIS = 86_400_000;
+
+/**
+ * All requests of an account; without a connection, the stored ones.
+ * @type {(wallet: Wallet, account: Uint8Array) => Promise<ProvenRequest[]>}
+ */
+export const requestsOf = ({client, stored}, account) =>
+  listRequests(client, client.addressText(addressOf(account))).catch(() => stored.requests ?? []);
+
+/** @type {(outbox: import('../kindling/outbox.js').Entry[]) => Fields<'Body'>[]} */
+const onTheirWay = outbox =>
+  outbox.filter(isOpen).map(entry => ({...transactionOf(entry).body, sender: fromHex(entry.sender)}));
+
+/**
+ * Final requests, and those that the outbox is about to make.
+ * @type {(requests: ProvenRequest[], outbox: import('../kindling/outbox.js').Entry[]) => Earlier[]}
+ */
+export function withUnsent(requests, outbox) {
+  const unsent = onTheirWay(outbox).flatMap(body => {
+    const {ask, answer} = body.cosign ?? body;
+    if (!ask) return answer ? [answer.request] : [];
+    const {shares, ...common} = ask;
+    return shares.map(share => ({...common, ...share, payee: addressOf(body.cosign?.account ?? body.sender)}));
+  });
+  const all = new Map(unsent.map(terms => [requestId(terms), {terms, periods: terms.schedule.periods}]));
+  requests.forEach(request => all.set(request.id, {terms: termsOf(request), periods: request.periods}));
+  return [...all.values()];
+}
+
+/** @type {(a: Fields<'Request'>, b: Fields<'Request'>) => boolean} */
+const haveSameParties = (a, b) => hex(a.payer) === hex(b.payer) && hex(a.payee) === hex(b.payee);
+
+/** @type {(a: Fields<'Request'>, b: Fields<'Request'>) => boolean} */
+const areSameDues = (a, b) =>
+  [a, b].every(({purpose}) => payloads.KINDS[purpose.kind] === 'dues') &&
+  a.purpose.category.toLowerCase() === b.purpose.category.toLowerCase();
+
+/** Whether two orders cover a common day. @type {(terms: Fields<'Request'>, earlier: Earlier) => boolean} */
+function overlaps({schedule}, {terms: {schedule: other}, periods}) {
+  const {dateOf} = schedules;
+  if (!schedule.months || !other.months || !periods) return false;
+  return dateOf(schedule, 0) < dateOf(other, periods) && dateOf(other, 0) < dateOf(schedule, schedule.periods);
+}
+
+/**
+ * Whether the payer was asked for any of these periods in the same category, whatever became of that.
+ * @type {(dues: Fields<'Request'>, earlier: Earlier[]) => boolean}
+ */
+export const wasAskedForDues = (dues, earlier) =>
+  earlier.some(
+    ({terms}) =>
+      haveSameParties(dues, terms) &&
+      areSameDues(dues, terms) &&
+      overlaps(dues, {terms, periods: terms.schedule.periods})
+  );
+
+/**
+ * Every device counts alike, so the ledger refuses the second of two that ask at the same time.
+ * @type {(dues: Fields<'Request'>, earlier: Earlier[]) => number}
+ */
+export const serialOf = (dues, earlier) =>
+  earlier.filter(({terms}) => requestId({...dues, serial: terms.serial}) === requestId(terms)).length;
+
+/**
+ * Another request or order for the same thing that is paid, or still can be.
+ * @type {(wanted: Fields<'Request'>, earlier: Earlier[]) => Earlier | undefined}
+ */
+export const twinOf = (wanted, earlier) =>
+  earlier.find(({terms, periods}) => {
+    if (!periods || !haveSameParties(wanted, terms) || requestId(terms) === requestId(wanted)) return false;
+    const isEqual = terms.amount === wanted.amount && terms.purpose.reference === wanted.purpose.reference;
+    if (!wanted.schedule.months) return isEqual && !terms.schedule.months;
+    return (isEqual || areSameDues(wanted, terms)) && overlaps(wanted, {terms, periods});
+  });
+
+/**
+ * The warning if an account has made the same payment, or is making it.
+ * @param {Pick<Wallet, 'history' | 'stored'>} wallet
+ * @param {Uint8Array} account
+ * @param {Order & {isRequested?: boolean}} order
+ * @param {ProvenRequest[]} [requests] of the account; a signer's history has its votes, but not what became of them
+ * @returns {{text: string, waiting?: ProvenRequest} | undefined}
+ */
+export function repetition({history, stored}, account, {to, amount, reference, isRequested}, requests = []) {
+  /** @param {Partial<Fields<'Body'>>} body */
+  const isSame = ({cosign, ...body}) =>
+    movements(/** @type {Fields<'Body'>} */ ({sender: account, ...body, answer: body.answer ?? cosign?.answer})).some(
+      each =>
+        hex(each.from) === hex(addressOf(account)) &&
+        each.purpose.reference === reference &&
+        hex(each.to) === hex(to) &&
+        each.amount === amount
+    );
+  const known = new Map([...(stored.requests ?? []), ...requests].map(request => [request.id, request]));
+  const equal = [...known.values()].filter(request => isSame(payloads.answer(termsOf(request), 'accept')));
+  const waiting = equal.find(request => request.paid < request.periods);
+  if (waiting) return {text: t('equalWaits'), waiting};
+  const isNamed = Boolean(isRequested || reference);
+  for (const {body: encoded, timeMillis} of history) {
+    const body = decode('Body', fromBase64(encoded));
+    if (!isSame(body) || !(isNamed || Date.now() - timeMillis < REPETITION_MILLIS)) continue;
+    const vote = body.cosign?.answer;
+    const paid = vote ? known.get(requestId(vote.request))?.paid : 1;
+    if (paid !== 0) return {text: t(paid ? 'paidOn' : 'signedOn', {time: when(timeMillis)})};
+  }
+  if (onTheirWay(stored.outbox).some(isSame)) return {text: t('paidOnItsWay')};
+  return isNamed && equal.some(request => request.paid) ? {text: t('paidBefore')} : undefined;
+}

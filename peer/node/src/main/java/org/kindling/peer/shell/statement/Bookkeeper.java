@@ -183,11 +183,17 @@ public final class Bookkeeper {
                     schedule.day(collect.first()),
                     schedule.day(collect.first() + collect.periods()).minusDays(1));
         }
-        return new Posting.Note(
-                purpose.category(),
-                purpose.reference(),
-                pays,
-                Payloads.booking(payload).flatMap(Payload.Booking::corrects));
+        return new Posting.Note(purpose.category(), purpose.reference(), pays, corrected(payload));
+    }
+
+    /** With several signers, a correction is a request that is collected or paid. */
+    private static Optional<Hash> corrected(Payload payload) {
+        if (PayloadKind.of(payload) == PayloadKind.COLLECT) {
+            return ((Payload.Collect) payload).order().corrects();
+        }
+        return PayloadKind.of(payload) == PayloadKind.ANSWER
+                ? ((Payload.Answer) payload).request().corrects()
+                : Payloads.booking(payload).flatMap(Payload.Booking::corrects);
     }
 
     private void explain(Address sender, PaymentReference reference) {

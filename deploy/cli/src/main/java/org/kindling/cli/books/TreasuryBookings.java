@@ -43,6 +43,9 @@ final class TreasuryBookings {
         private PurposeOption purpose;
 
         @Mixin
+        private AgainOption again;
+
+        @Mixin
         private Dispatch dispatch;
 
         void book(Purpose.Kind kind) {
@@ -60,7 +63,8 @@ final class TreasuryBookings {
             dispatch.book(
                     treasury,
                     Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty())),
-                    club);
+                    club,
+                    again.isGiven());
             dispatch.finish();
         }
     }
@@ -124,6 +128,9 @@ final class TreasuryBookings {
         private PurposeOption purpose;
 
         @Mixin
+        private AgainOption again;
+
+        @Mixin
         private Dispatch dispatch;
 
         @Override
@@ -143,7 +150,8 @@ final class TreasuryBookings {
                         .because("no-such-debt");
             }
             dispatch.printer().message("this writes off " + club.text(units) + " that " + club.name(key) + " owes");
-            dispatch.book(treasury, Payload.Booking.to(Address.of(key), Amount.of(units), stated), club);
+            dispatch.book(
+                    treasury, Payload.Booking.to(Address.of(key), Amount.of(units), stated), club, again.isGiven());
             dispatch.finish();
         }
     }

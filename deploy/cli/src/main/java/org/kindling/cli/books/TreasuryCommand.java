@@ -39,7 +39,9 @@ public final class TreasuryCommand implements Runnable {
     @Mixin
     private PeerOption peer;
 
-    private record Output(@JsonInline BooksAnswer.Treasury treasury, int needed, List<PublicKey> signers) {}
+    /** @param replaced the signers that their members no longer use for their own accounts */
+    private record Output(
+            @JsonInline BooksAnswer.Treasury treasury, int needed, List<PublicKey> signers, List<PublicKey> replaced) {}
 
     @Override
     public void run() {
@@ -47,8 +49,14 @@ public final class TreasuryCommand implements Runnable {
         BooksAnswer.Treasury treasury = club.treasury();
         Signers signers = club.signers(treasury.key());
         KeysText.warning(club.account(treasury.key())).ifPresent(printer::message);
+        List<PublicKey> replaced =
+                signers.keys().stream().filter(club::isReplaced).toList();
+        if (!replaced.isEmpty()) {
+            printer.message("warning: the replaced key of " + club.names(replaced) + " still signs for the treasury,"
+                    + " and the new one does not; a present signer changes that with: " + club.renewalOfSigners());
+        }
         if (printer.isJson()) {
-            printer.json(new Output(treasury, signers.needed(), signers.keys()));
+            printer.json(new Output(treasury, signers.needed(), signers.keys(), replaced));
             return;
         }
         printer.line("the club owes its members " + club.text(treasury.owedToMembers()));

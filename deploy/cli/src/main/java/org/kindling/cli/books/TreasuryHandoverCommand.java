@@ -120,7 +120,7 @@ final class TreasuryHandoverCommand implements Runnable {
         }
         Optional<Signers> signers = Optional.empty();
         if (present.keys().contains(own) || !present.keys().contains(next)) {
-            signers = Optional.of(replaced(wallet.ofTreasury(club).signers(), own, next));
+            signers = Optional.of(replaced(wallet.ofTreasury(club).signers(), List.of(own, successor), next));
         }
         // A role belongs to the first key, which may have been replaced because it was stolen.
         boolean canAdminister = next.equals(successor);
@@ -140,9 +140,10 @@ final class TreasuryHandoverCommand implements Runnable {
                         : Optional.empty());
     }
 
-    private static Signers replaced(Signers present, PublicKey own, PublicKey next) {
+    /** @param leaving with the first key of the successor, which must not sign twice if it has replaced that */
+    private static Signers replaced(Signers present, List<PublicKey> leaving, PublicKey next) {
         List<PublicKey> keys = present.keys().stream()
-                .map(key -> key.equals(own) ? next : key)
+                .map(key -> leaving.contains(key) ? next : key)
                 .distinct()
                 .sorted()
                 .toList();

@@ -1,11 +1,11 @@
 package org.kindling.cli.list;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.RequestAnswer;
@@ -19,14 +19,14 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.client.HistoryQuery;
 import org.kindling.client.PeerClient;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 
 /** Asks a peer which rows an account has booked, or its signers have begun. */
@@ -44,10 +44,7 @@ final class BookedRows {
         this.peer = peer;
         this.club = club;
         this.actor = actor;
-        this.state = address -> {
-            AccountAnswer account = account(address);
-            return new Account(Amount.of(account.balance()), account.nonce());
-        };
+        this.state = club.state();
     }
 
     private AccountAnswer account(Address address) {
@@ -82,19 +79,16 @@ final class BookedRows {
         }
     }
 
-    /** Looks for marks and for requests, because the signers may have changed since a row was booked. */
+    /** The state knows the marks of all booked rows, whoever signed them, also after a fork. */
     List<BookingRow> compared(List<BookingRow> rows) {
-        Map<Long, List<RequestAnswer>> bySerial = club.requests(club.address(actor.account()), false).stream()
-                .filter(request -> request.payer().equals(club.address(actor.account())))
-                .collect(Collectors.groupingBy(request -> Club.terms(request).serial()));
+        List<RequestAnswer> open = club.begun(actor.account());
         return rows.stream()
-                .map(row -> row.state() == RowState.NEW || row.state() == RowState.UNMATCHED
-                        ? compared(row, bySerial)
-                        : row)
+                .map(row ->
+                        row.state() == RowState.NEW || row.state() == RowState.UNMATCHED ? compared(row, open) : row)
                 .toList();
     }
 
-    private BookingRow compared(BookingRow row, Map<Long, List<RequestAnswer>> bySerial) {
+    private BookingRow compared(BookingRow row, List<RequestAnswer> open) {
         BookingRow.Item item = row.item().orElseThrow();
         Address account = Address.of(actor.account());
         if (state.isBooked(account, item.mark())) {
@@ -102,20 +96,24 @@ final class BookedRows {
         }
         Payload.Booking booking = item.booking(item.to().orElse(account));
         Request own = actor.proposal(booking, booking.payments().get(0));
-        List<RequestAnswer> requests = bySerial.getOrDefault(own.serial(), List.of());
-        if (requests.stream()
-                .anyMatch(request -> request.paid() > 0 || request.state() == RequestAnswer.State.ACTIVE)) {
-            return row.as(RowState.BOOKED_BEFORE, "");
-        }
-        // Without a vote it may be the request of a member who has guessed the serial.
-        Optional<RequestAnswer> begun = requests.stream()
-                .filter(request -> request.waits() && request.cosigned().isPresent())
-                .findFirst();
+        Optional<RequestAnswer> begun = open.stream()
+                .filter(request -> Club.terms(request).once().equals(own.once()))
+                .max(Comparator.comparing(request -> request.id().equals(own.id())));
         if (begun.isPresent()) {
             return begun(row, begun.get(), own);
         }
-        boolean isRefused = requests.stream().anyMatch(request -> request.id().equals(own.id()) && !request.waits());
-        return isRefused && actor.isShared() ? row.as(RowState.SKIPPED, "its request was declined or withdrawn") : row;
+        Progress progress = actor.isShared() ? state.progress(own) : Progress.NONE;
+        return progress.equals(Progress.NONE) || progress.isAlive()
+                ? row
+                : row.as(RowState.SKIPPED, "its request was declined or withdrawn");
+    }
+
+    /** The marked payments that wait for further signers. */
+    List<Request> begun() {
+        return club.begun(actor.account()).stream()
+                .map(Club::terms)
+                .filter(request -> request.once().isPresent())
+                .toList();
     }
 
     private BookingRow begun(BookingRow row, RequestAnswer request, Request own) {
@@ -125,7 +123,10 @@ final class BookedRows {
         }
         return request.id().equals(own.id()) && actor.isShared()
                 ? row.as(RowState.NEW, "agrees to " + name)
-                : row.as(RowState.BEGUN, name + ", to " + club.name(request.payee()) + "; pay or decline that");
+                : row.as(
+                        RowState.BEGUN,
+                        name + ", to " + club.name(request.payee()) + " ("
+                                + PurposeOption.words(Club.terms(request).purpose()) + "); pay or decline that");
     }
 
     /** The payments of the row's amount from this account, among the last hundred lines of the recipient. */

@@ -14,12 +14,14 @@ import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,21 +98,26 @@ final class ImportDepositsCommand implements Runnable {
                         ? matched(entry, assigned, payers, club)
                         : entry.row())
                 .toList());
+        List<Request> begun = bookings.ledger().begun();
         List<BookingRow> rows = known.stream()
                 .map(row -> row.state() == RowState.NEW
                                 && !assigned.containsKey(Integer.toString(row.line()))
-                                && isFromOtherExport(row, known, bookings.ledger())
+                                && (isFromOtherExport(row, known, bookings.ledger())
+                                        || isBegunFromOtherExport(row, known, begun))
                         ? row.as(RowState.UNMATCHED, "this member has such a deposit already, from another file")
                         : row)
                 .toList();
-        bookings.run(
-                rows,
-                rows.stream()
-                        .filter(row -> row.state() == RowState.UNMATCHED)
-                        .limit(1)
-                        .map(row -> "unmatched rows are not booked; to book one, repeat the command with --assign "
-                                + row.line() + "=MEMBER")
-                        .toList());
+        List<String> advice = new ArrayList<>();
+        rows.stream()
+                .filter(row -> row.state() == RowState.UNMATCHED)
+                .findFirst()
+                .ifPresent(row -> advice.add("unmatched rows are not booked; to book one, repeat the command with"
+                        + " --assign " + row.line() + "=MEMBER"));
+        if (club.network().forkOf().isPresent() && rows.stream().anyMatch(row -> row.state() == RowState.NEW)) {
+            advice.add("warning: a transfer that was booked before the fork is recognised only if the bank words it"
+                    + " as it did then; use the same format, or begin the export after the fork");
+        }
+        bookings.run(rows, advice);
     }
 
     private Map<String, Address> assigned(List<BankList.Entry> entries, Club club) {
@@ -166,10 +173,30 @@ final class ImportDepositsCommand implements Runnable {
                             : meant.stream().map(Payers.Member::name).collect(Collectors.joining(" or ", "", "?")));
         }
         Payers.Member member = meant.get(0);
+        if (member.isPresent() && Payers.isGuess(member, entry.payer(), entry.text())) {
+            boolean hasWords =
+                    !entry.payer().contains("=") && entry.payer().codePoints().anyMatch(Character::isLetter);
+            return row.as(
+                    RowState.UNMATCHED,
+                    member.name() + "? If so, add --assign "
+                            + ShellWord.of(
+                                    (hasWords ? entry.payer() : Integer.toString(row.line())) + "=" + member.name()));
+        }
         return member.isPresent()
                 ? row.to(LedgerArguments.parse(club.words().prefix(), member.address()), "")
                 : row.as(
                         RowState.UNMATCHED, member.name() + " is no longer a member; its address: " + member.address());
+    }
+
+    private static boolean isBegunFromOtherExport(BookingRow row, List<BookingRow> rows, List<Request> begun) {
+        BookingRow.Item item = row.item().orElseThrow();
+        return begun.stream()
+                .filter(request -> item.to().equals(Optional.of(request.payee()))
+                        && request.amount().equals(item.amount())
+                        && request.purpose().reference().equals(item.purpose().reference()))
+                .anyMatch(request -> rows.stream()
+                        .noneMatch(
+                                other -> other.item().map(BookingRow.Item::mark).equals(request.once())));
     }
 
     /** Rationale: a bank words one transfer differently in each of its formats, which gives it another mark. */

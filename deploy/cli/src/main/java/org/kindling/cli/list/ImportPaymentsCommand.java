@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
@@ -94,7 +95,10 @@ final class ImportPaymentsCommand implements Runnable {
                 club,
                 wallet,
                 key,
-                account == null ? key.publicKey() : words.accounts().key(account));
+                account == null
+                        ? key.publicKey()
+                        : club.firstKey(words.address(account))
+                                .orElseGet(() -> words.accounts().key(Objects.requireNonNull(account))));
         BookingImport bookings = new BookingImport(list, dispatch, club, actor);
         PaymentList.Terms terms =
                 new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), round, dates.order());

@@ -84,8 +84,7 @@ final class Payers {
 
     /** All that can be meant; only a single one is a match. An address in the text counts before any name. */
     List<Member> meant(String payer, String text) {
-        String joined = text.replace(" ", "").toLowerCase(Locale.ROOT);
-        List<Candidate> addressed = such(each -> joined.contains(each.member().address()));
+        List<Candidate> addressed = such(each -> isAddressed(each.member(), text));
         if (!addressed.isEmpty()) {
             return addressed.stream().map(Candidate::member).distinct().toList();
         }
@@ -107,6 +106,18 @@ final class Payers {
                 .map(Candidate::member)
                 .distinct()
                 .toList();
+    }
+
+    /** Whether a member's name is one word, and only a part of the payer's: any stranger can be an "Anna". */
+    static boolean isGuess(Member member, String payer, String text) {
+        List<Word> name = Word.in(member.name());
+        // Without a column for the payer, its name is in the text.
+        List<Word> sender = Word.in(payer.isBlank() ? text : payer);
+        return name.size() == 1 && sender.size() > 1 && isPart(name, sender) && !isAddressed(member, text);
+    }
+
+    private static boolean isAddressed(Member member, String text) {
+        return text.replace(" ", "").toLowerCase(Locale.ROOT).contains(member.address());
     }
 
     private List<Candidate> such(Predicate<Candidate> condition) {

@@ -111,6 +111,11 @@ public final class LedgerWords {
         }
     }
 
+    /** Whether the ledger names this account as its treasury; false without a peer. */
+    public boolean isTreasury(String address) {
+        return find(address).flatMap(MemberAnswer::treasury).orElse(false);
+    }
+
     /** A warning if this is the account of a machine; none if the peer cannot tell now. */
     public Optional<String> warning(Address recipient) {
         return find(recipient.text(prefix))

@@ -13,6 +13,8 @@ import org.kindling.protocol.ledger.Signers;
 
 /** The keys of an account, in words. */
 public final class KeysText {
+    private static final Duration TREASURY_RECOVERY = Duration.ofDays(14);
+
     private KeysText() {}
 
     /** Such as "2 of the keys 1f0c…, 77ab… and 9e21…", with whole keys. */
@@ -29,6 +31,14 @@ public final class KeysText {
         keys.signers().keys().forEach(key -> lines.add("key      " + key.hex()));
         lines.add(recovery(keys.recoveryMillis()));
         return lines;
+    }
+
+    /** Of a change of keys. A treasury can be recovered also if its signers choose no delay. */
+    public static List<String> lines(AccountKeys keys, boolean isTreasury) {
+        return lines(
+                isTreasury && keys.recoveryMillis() == 0
+                        ? new AccountKeys(keys.signers(), TREASURY_RECOVERY.toMillis())
+                        : keys);
     }
 
     /** The line about the delay of a recovery; 0 for none. */

@@ -23,7 +23,6 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Request;
-import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -104,7 +103,10 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
         long serial = booking.once()
                 .map(mark -> ByteBuffer.wrap(mark.toArray()).getLong() & Amount.MAX_UNITS)
                 .orElseGet(Books::newSerial);
-        return new Request(account, payment.to(), payment.amount(), booking.purpose(), Schedule.ONCE, serial);
+        return Request.of(
+                account,
+                new Payload.Booking(List.of(payment), booking.purpose(), booking.corrects(), booking.once()),
+                serial);
     }
 
     private List<Payload> booking(Payload.Booking booking, boolean isApart) {

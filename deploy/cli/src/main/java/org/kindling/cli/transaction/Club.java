@@ -21,14 +21,19 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.client.KindlingClient;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Request;
@@ -211,6 +216,28 @@ public final class Club {
                 .toList();
     }
 
+    /** The {@link #people} that have a name. Rationale: after a fork, the old spare key and validators have none. */
+    public List<PublicKey> everyone(Printer printer) {
+        List<PublicKey> named = people().stream()
+                .filter(member -> !People.name(member).isEmpty())
+                .map(MemberAnswer::key)
+                .toList();
+        int nameless = people().size() - named.size();
+        if (nameless > 0) {
+            printer.message("left out: " + Count.of(nameless, "member") + " without a name, such as the old keys of a"
+                    + " fork; 'kindling member rename' gives a person a name");
+        }
+        return named;
+    }
+
+    /** The state after the newest block, which also knows what happened before a fork. */
+    public StateView state() {
+        return address -> {
+            AccountAnswer account = peer.query(client -> client.account(address.text(network.addressPrefix())));
+            return new Account(Amount.of(account.balance()), account.nonce());
+        };
+    }
+
     public AccountAnswer account(PublicKey firstKey) {
         return peer.query(client -> client.account(address(firstKey)));
     }
@@ -234,6 +261,15 @@ public final class Club {
     /** Requests and orders in which this address is payer or payee, newest first. */
     public List<RequestAnswer> requests(String address, boolean isOnlyAlive) {
         return peer.query(client -> KindlingClient.connect(client).books().requests(Optional.of(address), isOnlyAlive));
+    }
+
+    /** What some signers of this account have agreed to pay, and too few so far. */
+    public List<RequestAnswer> begun(PublicKey payer) {
+        return requests(address(payer), /* isOnlyAlive= */ true).stream()
+                .filter(request -> request.payer().equals(address(payer))
+                        && request.waits()
+                        && request.cosigned().isPresent())
+                .toList();
     }
 
     /** All requests and orders, newest first. */
@@ -284,9 +320,55 @@ public final class Club {
                 .orElse("the key " + key.hex().substring(0, 8));
     }
 
+    /** Whether this is the first key of a person whose account has other keys now. */
+    public boolean isReplaced(PublicKey key) {
+        return !isTreasury(key)
+                && member(key).isPresent()
+                && !signers(key).keys().contains(key);
+    }
+
+    /** As {@link #names}, for keys that sign: a replaced one may be in other hands. */
+    public String signerNames(List<PublicKey> keys) {
+        return keys.stream()
+                .map(key -> signer(key) + (isReplaced(key) ? " (replaced key)" : ""))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
     /** Such as {@code 2 of Anna, Ben, Carla}. */
     public String describe(Signers signers) {
-        return (signers.keys().size() > 1 ? signers.needed() + " of " : "") + names(signers.keys());
+        return (signers.keys().size() > 1 ? signers.needed() + " of " : "") + signerNames(signers.keys());
+    }
+
+    /** A warning if an account gives up a key that signs for the treasury. */
+    public Optional<String> leftInTreasury(String address, Signers before, Signers after) {
+        return totals.treasury()
+                .filter(treasury -> !treasury.address().equals(address))
+                .filter(treasury -> signers(treasury.key()).keys().stream()
+                        .anyMatch(key ->
+                                before.keys().contains(key) && !after.keys().contains(key)))
+                .map(treasury -> "warning: the old key still signs for the treasury, and the new one does not; keep"
+                        + " the old wallet until a present signer has run, after this change: " + renewalOfSigners());
+    }
+
+    /** The command that gives the treasury the present keys of the members who sign for it. */
+    public String renewalOfSigners() {
+        Signers present = signers(treasury().key());
+        List<String> words = present.keys().stream()
+                .map(key -> members().stream()
+                        .filter(member -> !isTreasury(member.key()))
+                        .filter(member -> member.key().equals(key)
+                                || signers(member.key()).equals(Signers.of(key)))
+                        .map(People::name)
+                        .filter(name -> !name.isEmpty())
+                        .findFirst()
+                        .orElse(key.hex()))
+                .distinct()
+                .sorted()
+                .map(ShellWord::of)
+                .toList();
+        return "kindling treasury signers WALLET " + String.join(" ", words)
+                + (words.size() > 1 ? " --needed " + Math.min(present.needed(), words.size()) : "");
     }
 
     /** With the symbol of the unit; it may be negative. */

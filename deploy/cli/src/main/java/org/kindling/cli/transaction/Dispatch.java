@@ -1,7 +1,10 @@
 package org.kindling.cli.transaction;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
@@ -9,8 +12,11 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.client.Books;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Mixin;
 
 /** The options of a command that sends any number of transactions about the books, and its result. */
@@ -89,14 +95,69 @@ public final class Dispatch {
         return List.copyOf(sent.subList(before, sent.size()));
     }
 
-    /** As {@link #send}; says what the other signers must do, if there are any. */
+    /** As {@link #send}; one of several signers {@link #propose proposes} each payment. */
     public void book(Actor actor, Payload.Booking booking, Club club) {
-        List<Actor.Sent> parts = send(actor, booking, club);
+        book(actor, booking, club, /* isAnother= */ false);
+    }
+
+    /** @param isAnother as for {@link #propose} */
+    public void book(Actor actor, Payload.Booking booking, Club club, boolean isAnother) {
         if (actor.isShared()) {
-            parts.stream()
-                    .flatMap(part -> part.requests().stream())
-                    .forEach(id -> needsSigners(actor.signers().needed() - 1, id));
+            // With a new serial, what was declined can be begun again; the mark still lets it be paid only once.
+            List<Request> payments = booking.payments().stream()
+                    .map(payment -> withSerial(actor.proposal(booking, payment), Books.newSerial()))
+                    .toList();
+            propose(actor, payments, club, isAnother);
+        } else {
+            send(actor, booking, club);
         }
+    }
+
+    /**
+     * Votes for payments of an account with several signers, and says what the others must do.
+     *
+     * @param isAnother if false, the vote goes to an equal request that a signer has begun, if there is one
+     */
+    public void propose(Actor actor, List<Request> payments, Club club, boolean isAnother) {
+        List<RequestAnswer> begun = new ArrayList<>();
+        if (!isAnother) {
+            actor.signers().keys().forEach(club::awaitBlock);
+            begun.addAll(club.begun(actor.account()));
+        }
+        PublicKey own = actor.key().publicKey();
+        for (Request payment : payments) {
+            Optional<RequestAnswer> equal = begun.stream()
+                    .filter(other ->
+                            withSerial(Club.terms(other), payment.serial()).equals(payment))
+                    .min(Comparator.comparing(
+                            other -> other.cosigned().orElseThrow().contains(own)));
+            equal.ifPresent(begun::remove);
+            Request request = equal.map(Club::terms).orElse(payment);
+            List<PublicKey> votes = equal.flatMap(RequestAnswer::cosigned).orElse(List.of());
+            boolean hasVoted = votes.contains(own);
+            if (equal.isPresent()) {
+                printer.message(club.signerNames(votes) + " began the same as request " + shortId(request.id())
+                        + (hasVoted ? "; this wallet has signed it already" : "; this signs that one")
+                        + (payment.once().isEmpty() ? "; for a second one, add --again" : ""));
+            }
+            // After a change of the signers, a repeated vote completes those that are enough now.
+            if (!hasVoted || votes.size() >= actor.signers().needed()) {
+                send(actor, new Payload.Answer(request, Payload.Answer.Action.ACCEPT), club);
+            }
+            needsSigners(actor.signers().needed() - votes.size() - (hasVoted ? 0 : 1), request.id());
+        }
+    }
+
+    private static Request withSerial(Request terms, long serial) {
+        return new Request(
+                terms.payer(),
+                terms.payee(),
+                terms.amount(),
+                terms.purpose(),
+                terms.schedule(),
+                serial,
+                terms.corrects(),
+                terms.once());
     }
 
     /** Says what the other signers of a request must do. */

@@ -106,7 +106,7 @@ public final class TxCommand implements Runnable {
                 : "";
         transaction.reference().ifPresent(text -> printer.line("  reference " + Printable.line(text) + ofPayment));
         transaction.booking().ifPresent(this::printBooking);
-        print(transaction.payload());
+        print(transaction.payload(), words.isTreasury(transaction.sender()));
         printBooks(transaction.payload(), words);
     }
 
@@ -146,7 +146,7 @@ public final class TxCommand implements Runnable {
         }
     }
 
-    private void print(PayloadSummary payload) {
+    private void print(PayloadSummary payload, boolean isOfTreasury) {
         if (payload instanceof PayloadSummary.Inscription stored) {
             printer.line("  record   " + stored.recordHex().length() / 2 + " bytes");
         } else if (payload instanceof PayloadSummary.Stake stake) {
@@ -163,7 +163,7 @@ public final class TxCommand implements Runnable {
         } else if (payload instanceof PayloadSummary.Notarisation document) {
             printer.line("  notarises " + document.notarised().hex());
         } else if (payload instanceof PayloadSummary.SetKeys change) {
-            KeysText.lines(change.newKeys().keys()).forEach(line -> printer.line("  " + line));
+            KeysText.lines(change.newKeys().keys(), isOfTreasury).forEach(line -> printer.line("  " + line));
         } else if (payload instanceof PayloadSummary.RecoverKeys recovery) {
             printer.line("  recovers " + recovery.recovers().account() + ", for "
                     + KeysText.of(new Signers(

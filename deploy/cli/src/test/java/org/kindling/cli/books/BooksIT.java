@@ -125,6 +125,12 @@ final class BooksIT {
                 me$ dues list
                 out: Cleo … stopped … 8.00 EUR … 8.00 EUR are due from 1 member
                 """);
+        assertThat(club.me()
+                        .run("dues set ~/club/founder.wallet 6" + periods)
+                        .ok()
+                        .err())
+                .contains("stay so for Ben")
+                .doesNotContain("asks");
     }
 
     private static void departure(TestNetwork club) throws IOException {

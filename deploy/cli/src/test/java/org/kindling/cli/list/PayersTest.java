@@ -22,6 +22,20 @@ final class PayersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        Anna        | Anna Schmidt-Stranger | Hall rent                  | true
+        Anna        | ''                    | SEPA Anna Schmidt rent     | true
+        Anna        | ANNA                  | Hall rent                  | false
+        Anna        | Eva Fremd             | dues for Anna              | false
+        Anna        | Anna Schmidt          | kd1 ACCOUNT                | false
+        Anna Müller | Dr. Anna Eva Müller   | ''                         | false
+        """)
+    void aFirstNameAloneIsOnlyAGuess(String name, String payer, String text, boolean isGuess) {
+        assertThat(Payers.isGuess(new Payers.Member(name, "kd1account", true), payer, text))
+                .isEqualTo(isGuess);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         MUELLER, ANNA        | Beitrag Jan 2021             | Anna Müller
         Dr. Anna Eva Muller  | ''                           | Anna Müller
         ANNA MUELLER-LANG    | ''                           | Anna Müller-Lang

@@ -122,7 +122,8 @@ final class Answering {
     private static void requirePossible(RequestAnswer request, Payload.Answer.Action action) {
         boolean isActive = request.state() == RequestAnswer.State.ACTIVE;
         boolean isPossible = switch (action) {
-            case ACCEPT, DECLINE -> request.waits();
+            case ACCEPT -> request.waits();
+            case DECLINE -> request.waits() || (isActive && request.months() == 0);
             case WITHDRAW -> request.isAlive();
             case STOP -> isActive;
         };

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.kindling.api.member.MemberAnswer;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -42,7 +41,7 @@ final class Asking {
 
     @Option(
             names = {"--everyone", "--all"},
-            description = "All present members pay, apart from the treasury and machines.")
+            description = "All present members pay, apart from the treasury, machines and those without a name.")
     private boolean isForEveryone;
 
     @Option(
@@ -76,7 +75,7 @@ final class Asking {
         Actor payee = asker.actor(club);
         Amount units = club.positive(amount);
         List<PublicKey> payers = isForEveryone
-                ? club.people().stream().map(MemberAnswer::key).toList()
+                ? club.everyone(dispatch.printer())
                 : names.stream().map(club::key).toList();
         if (payers.stream().distinct().count() < payers.size()) {
             throw new CommandFailed(ExitCode.USAGE, "one payer is named twice; nothing was signed");
@@ -90,7 +89,7 @@ final class Asking {
         if (shares.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "no other account would be asked; nothing was signed");
         }
-        send(payee, shares, stated, schedule, club, dispatch);
+        send(payee, shares, stated, schedule, Books.newSerial(), club, dispatch);
         dispatch.finish();
     }
 
@@ -100,12 +99,13 @@ final class Asking {
             List<Payload.Ask.Share> shares,
             Purpose purpose,
             Schedule schedule,
+            long serial,
             Club club,
             Dispatch dispatch) {
         int most = Payload.Transfer.PAYMENTS_MAX;
         for (int first = 0; first < shares.size(); first += most) {
             List<Payload.Ask.Share> part = shares.subList(first, Math.min(shares.size(), first + most));
-            Payload.Ask ask = Sending.checked(() -> new Payload.Ask(part, purpose, schedule, Books.newSerial()));
+            Payload.Ask ask = Sending.checked(() -> new Payload.Ask(part, purpose, schedule, serial));
             dispatch.send(payee, ask, club);
             for (Request request : ask.requests(Address.of(payee.account()))) {
                 dispatch.printer()

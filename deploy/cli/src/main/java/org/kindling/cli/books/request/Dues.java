@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.People;
 import org.kindling.cli.transaction.Club;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
@@ -38,10 +39,13 @@ record Dues(Club club, List<RequestAnswer> all) {
         return of(payer).stream().mapToLong(RequestAnswer::arrears).sum();
     }
 
-    /** The present members, then all others that can still pay. */
+    /** The present members that have a name or were asked, then all others that can still pay. */
     List<PublicKey> payers() {
         return Stream.concat(
-                        club.people().stream().map(MemberAnswer::key),
+                        club.people().stream()
+                                .filter(member -> !People.name(member).isEmpty()
+                                        || !of(member.key()).isEmpty())
+                                .map(MemberAnswer::key),
                         all.stream()
                                 .filter(RequestAnswer::isAlive)
                                 .map(request -> Club.terms(request).payer()))

@@ -5,30 +5,30 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.kindling.api.books.RequestAnswer;
-import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.People;
+import org.kindling.cli.books.request.DuesPlan.Terms;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
-import org.kindling.protocol.ledger.Schedule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code kindling dues set}: asks for dues so that no day is paid for twice. Dues of the same category with other terms
- * end first; the new ones begin after the last period that those still cover.
+ * end last. Rationale: until then the ledger tells a repeated command what is left to do.
  */
 @Command(
         name = "set",
@@ -61,11 +61,16 @@ final class DuesSetCommand implements Runnable {
     @Parameters(
             index = "2..*",
             paramLabel = AccountArgument.LABEL,
-            description = "Who pays, " + AccountArgument.FORMS + " (default: all members).")
+            description = "Who pays, " + AccountArgument.FORMS + " (default: all members that have a name).")
     private List<String> names = List.of();
 
     @Option(names = "--replace", description = "Without names: also replace dues that have other terms.")
     private boolean isReplacing;
+
+    @Option(
+            names = "--again",
+            description = "Without names: also ask for periods whose dues were declined, waived or ended.")
+    private boolean asksAgain;
 
     @Mixin
     private ScheduleOption periods;
@@ -76,11 +81,8 @@ final class DuesSetCommand implements Runnable {
     @Mixin
     private Dispatch dispatch;
 
-    private record Terms(Amount amount, Purpose purpose, Schedule schedule) {
-        LocalDate end() {
-            return schedule.day(schedule.periods());
-        }
-    }
+    /** What one transaction can ask of several payers. */
+    private record Batch(Terms terms, long serial) {}
 
     @Override
     public void run() {
@@ -95,117 +97,150 @@ final class DuesSetCommand implements Runnable {
                 terms.schedule(),
                 0));
         club.awaitBlock(treasury.sender());
-        Dues before = Dues.of(club);
-        List<PublicKey> payers = names.isEmpty()
-                ? unnamed(before, terms)
-                : names.stream().map(club::presentMember).distinct().toList();
+        Dues dues = Dues.of(club);
+        Map<PublicKey, DuesPlan> plans = new LinkedHashMap<>();
+        for (PublicKey payer : names.isEmpty()
+                ? club.everyone(dispatch.printer())
+                : names.stream().map(club::presentMember).toList()) {
+            plans.put(payer, new DuesPlan(dues.orders(payer, terms.purpose().category()), terms, isOnPurpose()));
+        }
+        if (names.isEmpty()) {
+            spare(plans, club);
+        }
+        boolean hasGaps = reportGaps(plans, terms, club);
         List<RequestAnswer> replaced =
-                payers.stream().flatMap(payer -> rivals(before, payer, terms)).toList();
-        if (!replaced.isEmpty()) {
-            replaced.forEach(
-                    order -> dispatch.printer().message("this ends " + new RequestWords(club).of(Club.terms(order))));
-            if (!Terminal.agrees("These members must consent again. Go on?")) {
-                throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
-            }
-            replaced.forEach(order -> dispatch.send(treasury, Dues.ending(order), club));
-            club.awaitBlock(treasury.sender());
+                plans.values().stream().flatMap(plan -> plan.rivals().stream()).toList();
+        replaced.forEach(
+                order -> dispatch.printer().message("this ends " + new RequestWords(club).of(Club.terms(order))));
+        if (!replaced.isEmpty() && !Terminal.agrees("These members must consent again. Go on?")) {
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
         }
-        // Only the ledger tells which periods the ended orders still cover.
-        Dues after = replaced.isEmpty() ? before : Dues.of(club);
-        Set<Hash> ended = replaced.stream().map(RequestAnswer::id).collect(Collectors.toSet());
-        Map<Terms, List<Payload.Ask.Share>> asks = new LinkedHashMap<>();
-        for (PublicKey payer : payers) {
-            for (Terms part : missing(after.orders(payer, terms.purpose().category()), ended, terms)) {
-                asks.computeIfAbsent(part, any -> new ArrayList<>()).add(new Payload.Ask.Share(payer, part.amount()));
-            }
+        boolean hasAsked = ask(plans, dues, treasury);
+        replaced.forEach(order -> dispatch.send(treasury, Dues.ending(order), club));
+        List<PublicKey> twice = such(plans, DuesPlan::isChargedTwice);
+        if (!twice.isEmpty()) {
+            dispatch.printer()
+                    .message(
+                            "warning: the earlier dues of " + club.names(twice) + " ran on into the new ones; see"
+                                    + " 'kindling order list --all', and return what is paid twice with 'kindling wallet pay-back'");
         }
-        asks.forEach((part, shares) -> Asking.send(treasury, shares, part.purpose(), part.schedule(), club, dispatch));
-        dispatch.printer()
-                .message(
-                        asks.isEmpty()
-                                ? names.isEmpty()
-                                        ? "no further member is to be asked"
-                                        : "asked before, for all these periods: " + club.names(payers)
-                                : "each consents once, in the wallet or with 'kindling request pay'; 'kindling dues list' shows who has not");
+        if (hasAsked) {
+            dispatch.printer()
+                    .message("each consents once, in the wallet or with 'kindling request pay'; 'kindling dues list'"
+                            + " shows who has not");
+        } else {
+            dispatch.printer()
+                    .message(
+                            names.isEmpty() || hasGaps
+                                    ? "no further member is to be asked"
+                                    : "asked before, for all these periods: "
+                                            + club.names(List.copyOf(plans.keySet())));
+        }
         dispatch.finish();
     }
 
-    /** Rationale: a repetition for new members must not end the reduced dues of others, or ask those who declined. */
-    private List<PublicKey> unnamed(Dues dues, Terms terms) {
-        Map<Boolean, List<PublicKey>> isSpared = dues.club().people().stream()
-                .map(MemberAnswer::key)
-                .filter(payer -> dues.orders(payer, terms.purpose().category()).stream()
-                        .noneMatch(order -> order.state() == RequestAnswer.State.DECLINED
-                                && fits(Club.terms(order), terms)
-                                && end(Club.terms(order)).equals(terms.end())))
-                .collect(Collectors.partitioningBy(payer ->
-                        !isReplacing && rivals(dues, payer, terms).findAny().isPresent()));
-        List<PublicKey> spared = isSpared.getOrDefault(true, List.of());
-        if (!spared.isEmpty()) {
+    private boolean isOnPurpose() {
+        return asksAgain || !names.isEmpty();
+    }
+
+    private static List<PublicKey> such(Map<PublicKey, DuesPlan> plans, Predicate<DuesPlan> condition) {
+        return plans.entrySet().stream()
+                .filter(each -> condition.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Rationale: a repetition for new members must not end the reduced dues of others, or undo a waiver. */
+    private void spare(Map<PublicKey, DuesPlan> plans, Club club) {
+        List<PublicKey> others =
+                such(plans, plan -> !isReplacing && !plan.rivals().isEmpty());
+        if (!others.isEmpty()) {
             dispatch.printer()
-                    .message("dues with other terms stay for " + dues.club().names(spared)
+                    .message("dues with other terms stay for " + club.names(others)
                             + "; to change them, name these members or add --replace");
+            others.forEach(plans::remove);
         }
-        return isSpared.getOrDefault(false, List.of());
+        List<PublicKey> ended = such(plans, DuesPlan::sparesDays);
+        if (!ended.isEmpty()) {
+            dispatch.printer()
+                    .message("dues that were declined, waived or ended stay so for " + club.names(ended)
+                            + "; to ask again, name these members or add --again");
+        }
     }
 
-    /** The running orders with other terms, of which a period would begin during the new dues. */
-    private static Stream<RequestAnswer> rivals(Dues dues, PublicKey payer, Terms terms) {
-        return dues.orders(payer, terms.purpose().category()).stream()
-                .filter(Dues::runs)
-                .filter(order -> {
-                    Request old = Club.terms(order);
-                    return !fits(old, terms)
-                            && old.schedule().day(0).isBefore(terms.end())
-                            && !old.schedule()
-                                    .day(order.periods() - 1)
-                                    .isBefore(terms.schedule().day(0));
-                });
-    }
-
-    private static boolean fits(Request old, Terms terms) {
-        return old.amount().equals(terms.amount())
-                && old.schedule().months() == terms.schedule().months()
-                && !end(old).isAfter(terms.end());
-    }
-
-    private static LocalDate end(Request order) {
-        return order.schedule().day(order.schedule().periods());
-    }
-
-    /** What to ask one payer: the periods of ended orders before the new dues, and the new ones that nothing covers. */
-    private static List<Terms> missing(List<RequestAnswer> orders, Set<Hash> ended, Terms terms) {
-        List<Terms> parts = new ArrayList<>();
-        LocalDate first = terms.schedule().day(0);
-        LocalDate covered = first;
-        for (RequestAnswer order : orders) {
-            Request old = Club.terms(order);
-            int kept = order.periods();
-            if (ended.contains(order.id()) && periodsBefore(old.schedule(), first) > kept) {
-                int until = periodsBefore(old.schedule(), first);
-                parts.add(new Terms(old.amount(), old.purpose(), slice(old.schedule(), kept, until)));
-                kept = until;
+    /** Names the days that would have no dues, and takes out the payers for which another first day avoids that. */
+    private boolean reportGaps(Map<PublicKey, DuesPlan> plans, Terms terms, Club club) {
+        Map<DuesPlan.Gap, List<PublicKey>> gaps = new LinkedHashMap<>();
+        plans.forEach((payer, plan) -> plan.gap()
+                .ifPresent(gap ->
+                        gaps.computeIfAbsent(gap, any -> new ArrayList<>()).add(payer)));
+        LocalDate last = terms.schedule().day(terms.schedule().periods() - 1);
+        gaps.forEach((gap, payers) -> {
+            String words = payers.stream().map(club::name).map(ShellWord::of).collect(Collectors.joining(" "));
+            dispatch.printer()
+                    .message("warning: the days from " + gap.first() + " to " + gap.last() + " have no dues for "
+                            + club.names(payers) + ", because other dues charge the rest of that period; "
+                            + (gap.isAtEnd()
+                                    ? "nothing changes for them until you repeat the command with: " + words
+                                            + " --first " + gap.first() + " --last "
+                                            + (last.isAfter(gap.first()) ? last : gap.first())
+                                    : "to charge them once: kindling request new WALLET AMOUNT " + words
+                                            + " --kind dues --account " + People.TREASURY));
+            if (gap.isAtEnd()) {
+                payers.forEach(plans::remove);
             }
-            LocalDate end = old.schedule().day(kept);
-            if (kept > 0 && old.schedule().day(0).isBefore(terms.end()) && end.isAfter(covered)) {
-                covered = end;
-            }
+        });
+        if (!gaps.isEmpty() && plans.isEmpty()) {
+            throw new CommandFailed(ExitCode.REFUSED, "these dues would leave a gap; nothing was signed")
+                    .because("gap-in-dues");
         }
-        Schedule all = terms.schedule();
-        int skipped = periodsBefore(all, covered);
-        if (skipped < all.periods()) {
-            parts.add(new Terms(terms.amount(), terms.purpose(), slice(all, skipped, all.periods())));
-        }
-        return parts;
+        return !gaps.isEmpty();
     }
 
-    private static int periodsBefore(Schedule schedule, LocalDate day) {
-        return (int) IntStream.range(0, schedule.periods())
-                .filter(period -> schedule.day(period).isBefore(day))
+    /** False if nothing is left to ask. */
+    private boolean ask(Map<PublicKey, DuesPlan> plans, Dues dues, Actor treasury) {
+        Map<Batch, List<Payload.Ask.Share>> batches = new LinkedHashMap<>();
+        plans.forEach((payer, plan) -> {
+            for (Terms part : plan.asks()) {
+                serial(payer, part, dues)
+                        .ifPresent(serial -> batches.computeIfAbsent(new Batch(part, serial), any -> new ArrayList<>())
+                                .add(new Payload.Ask.Share(payer, part.amount())));
+            }
+        });
+        batches.forEach((batch, shares) -> Asking.send(
+                treasury,
+                shares,
+                batch.terms().purpose(),
+                batch.terms().schedule(),
+                batch.serial(),
+                dues.club(),
+                dispatch));
+        return !batches.isEmpty();
+    }
+
+    /**
+     * The number of earlier requests with these terms, so that the ledger refuses the second of two equal commands.
+     * Empty if the state knows more than the list: the request of such a command, or one from before a fork.
+     */
+    private OptionalLong serial(PublicKey payer, Terms part, Dues dues) {
+        Club club = dues.club();
+        LongFunction<Request> numbered = serial -> new Request(
+                payer, Address.of(club.treasury().key()), part.amount(), part.purpose(), part.schedule(), serial);
+        long serial = dues.of(payer).stream()
+                .map(Club::terms)
+                .filter(earlier -> earlier.equals(numbered.apply(earlier.serial())))
                 .count();
-    }
-
-    private static Schedule slice(Schedule schedule, int first, int until) {
-        return new Schedule(schedule.day(first).toEpochDay(), schedule.zoneMinutes(), schedule.months(), until - first);
+        Progress known = club.state().progress(numbered.apply(serial));
+        while (!known.equals(Progress.NONE) && known.periods() == 0 && isOnPurpose()) {
+            serial++;
+            known = club.state().progress(numbered.apply(serial));
+        }
+        if (known.equals(Progress.NONE)) {
+            return OptionalLong.of(serial);
+        }
+        dispatch.printer()
+                .message(club.name(payer) + " was asked for exactly these dues a moment ago, or before a fork; further"
+                        + " periods need a later --first");
+        return OptionalLong.empty();
     }
 }

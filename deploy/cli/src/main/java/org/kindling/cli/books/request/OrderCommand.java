@@ -1,6 +1,7 @@
 package org.kindling.cli.books.request;
 
 import java.util.List;
+import org.kindling.cli.books.AgainOption;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.ActorOption;
@@ -61,6 +62,9 @@ public final class OrderCommand {
         private PurposeOption purpose;
 
         @Mixin
+        private AgainOption again;
+
+        @Mixin
         private Dispatch dispatch;
 
         @Override
@@ -72,11 +76,13 @@ public final class OrderCommand {
             Schedule schedule = periods.fromToday();
             Request order = Sending.checked(() -> new Request(
                     actor.account(), payment.to(), payment.amount(), purpose.of(kind), schedule, Books.newSerial()));
-            dispatch.send(actor, new Payload.Answer(order, Payload.Answer.Action.ACCEPT), club);
-            dispatch.printer()
-                    .message("order " + Dispatch.shortId(order.id()) + " pays " + new RequestWords(club).of(order));
+            String terms = new RequestWords(club).of(order);
             if (actor.isShared()) {
-                dispatch.needsSigners(actor.signers().needed() - 1, order.id());
+                dispatch.printer().message("the order pays " + terms);
+                dispatch.propose(actor, List.of(order), club, again.isGiven());
+            } else {
+                dispatch.send(actor, new Payload.Answer(order, Payload.Answer.Action.ACCEPT), club);
+                dispatch.printer().message("order " + Dispatch.shortId(order.id()) + " pays " + terms);
             }
             dispatch.finish();
         }

@@ -54,7 +54,7 @@ record RequestWords(Club club) {
                 Dispatch.shortId(request.id()),
                 Slug.of(request.state())
                         + request.cosigned()
-                                .map(keys -> ", signed by " + club.names(keys))
+                                .map(keys -> ", signed by " + club.signerNames(keys))
                                 .orElse(""),
                 club.name(request.payer()),
                 club.name(request.payee()),

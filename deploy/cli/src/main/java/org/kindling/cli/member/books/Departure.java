@@ -67,7 +67,7 @@ public record Departure(Club club, PublicKey member) {
         return club.requests(address, /* isOnlyAlive= */ true).stream()
                 .map(request -> {
                     boolean isPayer = request.payer().equals(address);
-                    boolean stops = isPayer && request.months() > 0 && !request.waits();
+                    boolean stops = request.months() > 0 && !request.waits();
                     return (request.months() > 0 ? "the order " : "the request ") + Dispatch.shortId(request.id())
                             + " for " + club.text(request.amount())
                             + (isPayer ? " to " + club.name(request.payee()) : " from " + club.name(request.payer()))

@@ -69,6 +69,10 @@ final class KeyChange {
         AccountKeys chosen = choice.of(present, answer, network);
         Payload payload = new PayloadV2.SetKeys(chosen);
         submission.prepare(printer);
+        submission
+                .club()
+                .flatMap(club -> club.leftInTreasury(answer.address(), present.signers(), chosen.signers()))
+                .ifPresent(printer::message);
         Optional<Receipt> receipt = WalletFile.exclusively(NodeKey.file(wallet), () -> {
             TransactionSigner next = submission.query(client -> price.next(client, network, signer));
             if (next.needsOthers()) {

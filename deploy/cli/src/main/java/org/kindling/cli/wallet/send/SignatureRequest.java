@@ -112,7 +112,11 @@ public final class SignatureRequest {
                     case SET_KEYS ->
                         Stream.concat(
                                         Stream.of("changes who controls the account, and ends any recovery:"),
-                                        KeysText.lines(((PayloadV2.SetKeys) payload).keys()).stream())
+                                        KeysText.lines(
+                                                ((PayloadV2.SetKeys) payload).keys(),
+                                                words.isTreasury(
+                                                        LedgerArguments.address(body.sender(), words.prefix())))
+                                                .stream())
                                 .toList();
                     case NOTARISATION ->
                         List.of("notarises "

@@ -80,6 +80,11 @@ final class Submission {
         }
     }
 
+    /** Empty under rules without books. */
+    Optional<Club> club() {
+        return Club.ifAny(peer);
+    }
+
     <T> T query(PeerOption.Query<T> query) {
         return peer.query(query);
     }

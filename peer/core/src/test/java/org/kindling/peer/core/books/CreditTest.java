@@ -154,7 +154,7 @@ final class CreditTest {
         club.skip(Duration.ofDays(366));
         int included = 0;
 
-        for (int block = 0; block < 15; block++) {
+        for (int block = 0; block < 30; block++) {
             Map<PublicKey, Integer> ahead = new HashMap<>();
             for (int i = 0; i < 8; i++) {
                 KeyPair member = members.get(random.nextInt(members.size()));

@@ -9,7 +9,8 @@ import java.util.stream.LongStream;
  *
  * @param paid how many periods are paid
  * @param periods how many are to be paid at most; fewer than in its schedule once it is stopped
- * @param removals how often the payer had been removed when it agreed, plus 256 times the same of the payee. The next removal of either stops the order
+ * @param removals how often the payer had been removed when it agreed, plus 256 times the same of the payee. The
+ *     next removal of either stops the order
  */
 public record Progress(Stage stage, int paid, int periods, int removals) {
     /** Of a request that the ledger does not know. */

@@ -89,6 +89,7 @@ final class ApiIT {
         theBans();
         theProposals();
         theWallets();
+        theBooks();
         theRest();
 
         assertThat(description.seen()).isEqualTo(description.operations());
@@ -131,6 +132,23 @@ final class ApiIT {
             assertThat(unreachable.getString("lastTried"))
                     .isEqualTo(unreachable.getJsonObject("refusal").getString("at"));
         }
+    }
+
+    /** This network has version 1 of the rules and no validators; other tests have a club. */
+    private void theBooks() throws Exception {
+        assertThat(get("/v1/books").json().getBoolean("available")).isFalse();
+        assertThat(get("/v1/settings/{name}", "/v1/settings/stall").json().containsKey("value"))
+                .isFalse();
+        assertThat(get("/v1/settings/{name}", "/v1/settings/colour").status()).isEqualTo(400);
+        assertThat(get("/v1/requests").json().getJsonArray("requests")).isEmpty();
+        assertThat(get("/v1/requests/{id}", "/v1/requests/" + NOWHERE.hex())
+                        .json()
+                        .getString("reason"))
+                .isEqualTo("unknown-request");
+        for (String form : List.of("", "/csv", "/journal")) {
+            assertThat(get("/v1/statement" + form).status()).as(form).isEqualTo(200);
+        }
+        assertThat(get("/v1/statement/proof").status()).isEqualTo(404);
     }
 
     private void theProposals() throws Exception {

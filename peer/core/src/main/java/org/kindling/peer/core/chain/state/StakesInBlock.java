@@ -54,7 +54,8 @@ public final class StakesInBlock {
     }
 
     /**
-     * As {@link #take}, if the sender can pay for it. What the added ones have paid counts only with {@link Feature#BOOKS}, where it decides whether a write-off is valid.
+     * As {@link #take}, if the sender can pay for it. What the added ones have paid counts only with
+     * {@link Feature#BOOKS}, where it decides whether a write-off is valid.
      */
     public boolean takePaid(Transaction transaction) {
         boolean isAllowed = !accounts.funds(transaction).balance().isLessThan(transaction.cost())

@@ -106,6 +106,7 @@ final class WalletBooksIT {
         clara.waiting("A new boat").waitFor(GONE);
         clara.seesTotal("25.00 EUR");
         clara.hasBalance("0.00 EUR");
+        ben.isFinal("declined");
         clara.prepareBooking("Expense", "Clara", "900", "A new boat");
         assertThat(clara.text()).doesNotContain("already");
         clara.page.reload();
@@ -214,7 +215,8 @@ final class WalletBooksIT {
         ben.tap("Pay 1.00 EUR");
 
         ben.isFinal("After the handover");
-        assertThat(ben.text()).doesNotContain("cannot see", "Being confirmed");
+        ben.page.getByText("Being confirmed").waitFor(GONE);
+        ben.page.getByText("cannot see").waitFor(GONE);
     }
 
     private Phone phone() {

@@ -95,6 +95,33 @@ test('a write-off that a deposit overtakes ends, and what waits behind it is mad
   assert.deepEqual([made(network), phone.read().map(entry => entry.code)], [['later'], ['no-such-debt']]);
 });
 
+test('a payment whose funds dues have taken is reported and cancelled, and later ones are made', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  const large = {transfer: {payments: [{to: SHOP, amount: 10 ** 15}], reference: 'large'}};
+  network.faultOf = submissions('swallows');
+  phone.outbox.add(large);
+  phone.outbox.add(payment('later'));
+  await phone.outbox.flush();
+  assert.deepEqual(
+    phone.read().map(entry => entry.state),
+    ['pending', 'pending']
+  );
+
+  network.faultOfBody = body => body.transfer?.reference === 'large' && 'balance-too-low';
+  await settle(network, phone);
+  await settle(network, phone);
+
+  assert.deepEqual(
+    network.ledger.final.map(({body}) => body.transfer?.reference ?? 'cancel'),
+    ['cancel', 'later']
+  );
+  assert.deepEqual(
+    phone.read().map(({state, code, isVoid}) => [state, code, isVoid]),
+    [['refused', 'balance-too-low', true]]
+  );
+});
+
 test('an answer to a request that is closed after its submission ends, and later payments are made', async context => {
   const network = new Network(context);
   const phone = device(network);

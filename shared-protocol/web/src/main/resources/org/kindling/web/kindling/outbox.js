@@ -71,6 +71,10 @@ const hasFailedForGood = entry => entry.state === 'expired' || Boolean(entry.isV
 /** @type {(entry: Entry) => number} */
 const nonceOf = entry => transactionOf(entry).body.nonce;
 
+/** @param {Fields<'Body'>} body */
+const costOf = ({fee, transfer, booking}) =>
+  ((transfer ?? booking)?.payments ?? []).reduce((sum, {amount}) => sum + amount, fee);
+
 /** Whether a transaction of another account or device can make it invalid for good. @param {Entry} entry */
 function canBeOvertaken(entry) {
   const {answer, cosign, booking, configure} = transactionOf(entry).body;
@@ -108,6 +112,32 @@ const newEntry = (sender, transaction) => ({
   transaction,
   timeMillis: Date.now(),
   state: 'waiting'
+});
+
+/**
+ * Whether a peer has accepted an entry and then refused it, while a later one of the account waits behind its nonce.
+ * @type {(entry: Entry, index: number, entries: Entry[]) => boolean}
+ */
+function leavesGap(entry, index, entries) {
+  if (entry.state !== 'refused' || entry.isVoid || !entry.sentMillis) return false;
+  if (transactionOf(entry).body.notarisation && entry.isHidden) return false;
+  const others = entries.filter((other, at) => at !== index && other.sender === entry.sender);
+  const signed = others.filter(other => other.id && isOpen(other)).map(nonceOf);
+  return (
+    signed.some(nonce => nonce > nonceOf(entry)) &&
+    !signed.includes(nonceOf(entry)) &&
+    !others.some(other => other.sharedNonce === nonceOf(entry))
+  );
+}
+
+/**
+ * Cancels an entry as `kindling wallet cancel` does: it notarises its id under its nonce.
+ * @type {(entry: Entry) => Entry}
+ */
+const filler = entry => ({
+  ...newEntry(fromHex(entry.sender), unsigned({notarisation: fromHex(String(entry.id))})),
+  sharedNonce: nonceOf(entry),
+  isHidden: true
 });
 
 /** With a {@link Store}, a change is stored when its method returns; with a {@link SharedStore}, await it. */
@@ -187,6 +217,9 @@ export class Outbox {
   async flush(onFinal) {
     /** A peer that cannot or will not answer about one entry takes the others. @type {unknown} */
     let postponed;
+    if (this.#store.read().some(leavesGap)) {
+      await this.#change(entries => [...entries, ...entries.filter(leavesGap).map(filler)]);
+    }
     for (const {ticket} of this.#store.read()) {
       try {
         const entry = this.#find(ticket);
@@ -230,7 +263,7 @@ export class Outbox {
     } else if (Date.now() > (entry.sentMillis ?? 0) + RESEND_MILLIS) {
       // The peer that accepted it may not have passed it on.
       if (entry.sentMillis) this.#leavePeer();
-      await this.#send(entry);
+      await this.#send(entry, accountIn(proven, address).balance < costOf(body));
     }
   }
 
@@ -295,7 +328,10 @@ export class Outbox {
     // Another outbox may remove these as final after the proof.
     const before = signedOnes(this.#store.read());
     // If one of them is refused after all, a later nonce would wait behind a gap.
-    if (before.some(other => other.isSignedHere && (other.state === 'waiting' || canBeOvertaken(other)))) return;
+    const mayLeaveGap = before
+      .filter(other => nonceOf(other) < (entry.sharedNonce ?? Infinity))
+      .some(other => other.isSignedHere && (other.state === 'waiting' || canBeOvertaken(other)));
+    if (mayLeaveGap) return;
     const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
     const payload = transactionOf(entry).body;
     // The clock may have been set back since.
@@ -327,8 +363,11 @@ export class Outbox {
     if (stored?.id && stored.state === 'waiting') await this.#send(stored);
   }
 
-  /** @param {Entry} entry */
-  async #send(entry) {
+  /**
+   * @param {Entry} entry
+   * @param {boolean} [isUncovered] whether the proven balance is too low for it, as after dues or with credit
+   */
+  async #send(entry, isUncovered = false) {
     /** @type {{code: string, reason: string} | undefined} */
     let refusal;
     try {
@@ -340,8 +379,9 @@ export class Outbox {
     }
     await this.#replace(entry, now => {
       if (!isOpen(now)) return now;
+      const lasting = isUncovered ? [...SETTLED, 'balance-too-low'] : SETTLED;
       const isOvertaken =
-        refusal && (canBeOvertaken(now) ? !NOT_YET.includes(refusal.code) : SETTLED.includes(refusal.code));
+        refusal && (canBeOvertaken(now) ? !NOT_YET.includes(refusal.code) : lasting.includes(refusal.code));
       const isAccepted = !refusal || (now.sentMillis && !isOvertaken);
       return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', ...refusal};
     });
@@ -409,7 +449,7 @@ function unreadable(entry) {
  */
 function displaced(entry, isSame) {
   if (isSame) return failed(entry, 'sent-elsewhere');
-  if (!entry.isSignedHere || entry.state === 'refused') return failed(entry, 'displaced');
+  if (!entry.isSignedHere || entry.isHidden || entry.state === 'refused') return failed(entry, 'displaced');
   const {ticket, sender, timeMillis, seenNonce, counted} = entry;
   const transaction = unsigned(transactionOf(entry).body);
   return {ticket, sender, timeMillis, seenNonce, counted, transaction, state: 'waiting'};

@@ -180,8 +180,9 @@ function confirmScreen(wallet, order, requests) {
 export function payBackButton(wallet, id, body) {
   const {account} = wallet;
   const own = hex(addressOf(account));
-  const mistake = movements(body).find(({from, to}) => hex(to) === own && hex(from) !== own);
-  if (!mistake || body.inherit || !wallet.has('books')) return false;
+  const received = movements(body).filter(({from, to}) => hex(to) === own && hex(from) !== own);
+  if (!received.length || body.inherit || !wallet.has('books')) return false;
+  const mistake = {...received[0], amount: received.reduce((sum, {amount}) => sum + amount, 0)};
   const moved = wallet.history.flatMap(line => movements(decode('Body', fromBase64(line.body))));
   if (moved.some(({from, corrects = []}) => hex(from) === own && hex(corrects) === id)) return p(t('paidBack'), 'good');
   return button(t('payBack'), () => {

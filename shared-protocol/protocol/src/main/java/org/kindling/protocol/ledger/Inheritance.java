@@ -81,7 +81,7 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
      *
      * @param debts what each account owes
      * @param removed former members
-     * @param requests those that can still be paid; their progress is among the entries
+     * @param requests those that can still be paid, and all dues; their progress is among the entries
      * @param entries of the state that stay as they are
      */
     public record Books(List<Payment> debts, List<Member> removed, List<Request> requests, List<Entry> entries) {

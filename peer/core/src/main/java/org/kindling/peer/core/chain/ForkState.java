@@ -382,7 +382,7 @@ public final class ForkState {
             inPieces(debts, Inheritance.Part.BALANCES_MAX)
                     .forEach(some -> parts.add(
                             new Inheritance.Part(new Inheritance.Books(some, List.of(), List.of(), List.of()))));
-            inPieces(books.alive(state), Inheritance.Books.REQUESTS_MAX)
+            inPieces(books.requests(state), Inheritance.Books.REQUESTS_MAX)
                     .forEach(some -> parts.add(
                             new Inheritance.Part(new Inheritance.Books(List.of(), List.of(), some, List.of()))));
             inPieces(entries, Inheritance.Part.BALANCES_MAX)

@@ -158,6 +158,19 @@ final class RequestsTest {
     }
 
     @Test
+    void aForkListsDuesThatAreOver() {
+        club.answer(ANNA, DUES, Action.ACCEPT);
+        club.answer(FOUNDER, DUES, Action.WITHDRAW);
+        RequestRegister register = new RequestRegister();
+
+        club.fork().chain().blocks().forEach(register::add);
+
+        assertThat(register.entries())
+                .extracting(RequestRegister.Entry::request)
+                .containsExactly(DUES);
+    }
+
+    @Test
     void aWithdrawalWaivesArrears() {
         club.answer(ANNA, DUES, Action.ACCEPT);
 

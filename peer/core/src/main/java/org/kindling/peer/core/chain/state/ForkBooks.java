@@ -17,6 +17,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
@@ -63,10 +64,11 @@ public final class ForkBooks {
         return voted.stream().flatMap(entry -> StoredBytes.addresses(state, StoredSettings.proposalWords(entry)));
     }
 
-    /** The requests that can still be paid. */
-    public List<Request> alive(StateView state) {
+    /** The requests that can still be paid, and all dues. Rationale: no period must be asked for a second time. */
+    public List<Request> requests(StateView state) {
         return requests.values().stream()
-                .filter(request -> state.progress(request).isAlive())
+                .filter(request ->
+                        state.progress(request).isAlive() || request.purpose().kind() == Purpose.Kind.DUES)
                 .toList();
     }
 

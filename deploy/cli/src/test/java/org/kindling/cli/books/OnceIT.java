@@ -137,8 +137,8 @@ final class OnceIT {
             club.play("""
                     me$ dues set ~/club/founder.wallet 50 Anna --every year --first THIS-12-15 --last NEXT-12-01
                     exit: 4
-                    err: from NEXT-01-01 to NEXT-12-14 have no dues for Anna … --first NEXT-01-01 --last NEXT-01-01
-                    me$ dues set ~/club/founder.wallet 50 Anna --every year --first NEXT-01-01 --last NEXT-01-01
+                    err: from NEXT-01-01 to NEXT-12-14 have no dues for Anna … --first NEXT-01-01 --last NEXT-12-01
+                    me$ dues set ~/club/founder.wallet 50 Anna --every year --first NEXT-01-01 --last NEXT-12-01
                     err: asks Anna for 50.00 EUR a year from NEXT-01-01 to NEXT-12-31
                     """.replace("THIS", Integer.toString(year)).replace("NEXT", Integer.toString(year + 1)));
         }

@@ -186,12 +186,17 @@ final class TreasuryIT {
                                 .lines())
                         .hasSize(2);
             }
+            club.play("""
+                    me$ wallet send ~/anna.wallet --to Ben=6 --to treasury=600 --wait available:1
+                    exit: 4
+                    err: sent already, so leave them out of a repetition: Ben; … nothing more was sent
+                    """);
             String order = Clubs.requests(
                             club,
                             "order new ~/anna.wallet --to Ben=1 --every year --last %s",
                             LocalDate.now(ZoneId.systemDefault()).plusYears(3))
                     .get(0);
-            Clubs.awaitBalance(club, "Ben", "11.00 EUR");
+            Clubs.awaitBalance(club, "Ben", "17.00 EUR");
             club.play("""
                     me$ order list Anna
                     out: active … 1.00 EUR a year

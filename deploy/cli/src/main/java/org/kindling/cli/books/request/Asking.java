@@ -40,7 +40,7 @@ final class Asking {
     private List<String> names = List.of();
 
     @Option(
-            names = {"--everyone", "--all"},
+            names = "--everyone",
             description = "All present members pay, apart from the treasury, machines and those without a name.")
     private boolean isForEveryone;
 

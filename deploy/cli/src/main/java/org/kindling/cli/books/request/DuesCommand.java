@@ -173,7 +173,8 @@ public final class DuesCommand {
                                                 names.stream().map(club::key).toList())));
             }
             if (printer.isJson() || !all.isEmpty()) {
-                printer.result(new Reminders(all), all.stream().map(Reminder::text).collect(Collectors.joining("\n\n")));
+                printer.result(
+                        new Reminders(all), all.stream().map(Reminder::text).collect(Collectors.joining("\n\n")));
             }
         }
 
@@ -218,9 +219,7 @@ public final class DuesCommand {
                 description = "The members, " + AccountArgument.FORMS + ".")
         private List<String> names = List.of();
 
-        @Option(
-                names = {"--everyone", "--all"},
-                description = "End the dues of all members.")
+        @Option(names = "--everyone", description = "End the dues of all members.")
         private boolean isForEveryone;
 
         @Option(

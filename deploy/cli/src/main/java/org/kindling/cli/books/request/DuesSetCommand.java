@@ -107,7 +107,7 @@ final class DuesSetCommand implements Runnable {
         if (names.isEmpty()) {
             spare(plans, club);
         }
-        boolean hasGaps = reportGaps(plans, terms, club);
+        boolean hasGaps = reportGaps(plans, club);
         List<RequestAnswer> replaced =
                 plans.values().stream().flatMap(plan -> plan.rivals().stream()).toList();
         replaced.forEach(
@@ -169,12 +169,12 @@ final class DuesSetCommand implements Runnable {
     }
 
     /** Names the days that would have no dues, and takes out the payers for which another first day avoids that. */
-    private boolean reportGaps(Map<PublicKey, DuesPlan> plans, Terms terms, Club club) {
+    private boolean reportGaps(Map<PublicKey, DuesPlan> plans, Club club) {
         Map<DuesPlan.Gap, List<PublicKey>> gaps = new LinkedHashMap<>();
         plans.forEach((payer, plan) -> plan.gap()
                 .ifPresent(gap ->
                         gaps.computeIfAbsent(gap, any -> new ArrayList<>()).add(payer)));
-        LocalDate last = terms.schedule().day(terms.schedule().periods() - 1);
+        LocalDate last = periods.last();
         gaps.forEach((gap, payers) -> {
             String words = payers.stream().map(club::name).map(ShellWord::of).collect(Collectors.joining(" "));
             dispatch.printer()
@@ -220,7 +220,7 @@ final class DuesSetCommand implements Runnable {
 
     /**
      * The number of earlier requests with these terms, so that the ledger refuses the second of two equal commands.
-     * Empty if the state knows more than the list: the request of such a command, or one from before a fork.
+     * Empty if the state knows more than the list: the request of such a command.
      */
     private OptionalLong serial(PublicKey payer, Terms part, Dues dues) {
         Club club = dues.club();
@@ -238,9 +238,7 @@ final class DuesSetCommand implements Runnable {
         if (known.equals(Progress.NONE)) {
             return OptionalLong.of(serial);
         }
-        dispatch.printer()
-                .message(club.name(payer) + " was asked for exactly these dues a moment ago, or before a fork; further"
-                        + " periods need a later --first");
+        dispatch.printer().message(club.name(payer) + " was asked for exactly these dues a moment ago");
         return OptionalLong.empty();
     }
 }

@@ -45,6 +45,10 @@ final class ScheduleOption {
         return from(today.withDayOfMonth(1).minusMonths((today.getMonthValue() - 1) % months));
     }
 
+    LocalDate last() {
+        return last;
+    }
+
     private Schedule from(LocalDate standard) {
         return Sending.checked(
                 () -> Schedule.every(months, first == null ? standard : first, last, ZoneId.systemDefault()));

@@ -2,6 +2,7 @@ package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,7 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
@@ -138,18 +140,42 @@ public final class WalletSendCommand implements Runnable {
         if (begun.isPresent()) {
             account.passOn(begun.get(), printer);
         } else if (isApart) {
-            printer.message("debts are private here, so each recipient gets a transaction of its own, in this order");
-            for (Payment payment : payments) {
-                resolved = paying(List.of(payment));
-                send(key);
-            }
+            sendApart(key);
         } else {
             send(key);
         }
     }
 
+    /** A failure names those who were paid, because a repetition of the command would pay them again. */
+    private void sendApart(KeyPair key) {
+        printer.message("debts are private here, so each recipient gets a transaction of its own, in this order");
+        Club club = submission.club().orElseThrow();
+        List<String> paid = new ArrayList<>();
+        for (Payment payment : payments) {
+            resolved = paying(List.of(payment));
+            try {
+                Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
+                paid.add(club.name(payment.to().text(club.network().addressPrefix())));
+                finish(result);
+            } catch (CommandFailed e) {
+                throw paid.isEmpty()
+                        ? e
+                        : new CommandFailed(
+                                e.exitCode(),
+                                "sent already, so leave them out of a repetition: " + String.join(", ", paid)
+                                        + "; then: "
+                                        + String.valueOf(e.getMessage())
+                                                .replace("nothing was sent", "nothing more was sent"),
+                                e);
+            }
+        }
+    }
+
     private void send(KeyPair key) {
-        Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
+        finish(WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key)));
+    }
+
+    private void finish(Submission.Result result) {
         submission.finish(
                 result,
                 printer,

@@ -2,10 +2,10 @@ package org.kindling.cli.books;
 
 import picocli.CommandLine.Option;
 
-/** {@code --again}: a second payment beside an equal one that waits for signers. */
+/** {@code --another}: a second payment beside an equal one that waits for signers. */
 public final class AgainOption {
     @Option(
-            names = "--again",
+            names = "--another",
             description = "With several signers: begin a second payment, although an equal one waits for signatures.")
     private boolean isGiven;
 

@@ -67,6 +67,8 @@ public final class Settings implements IDefaultValueProvider {
             "--needed",
             "--recovery",
             "--again",
+            "--another",
+            "--ask-again",
             "--on",
             "--take-over",
             "--resend",

@@ -138,7 +138,7 @@ public final class Dispatch {
             if (equal.isPresent()) {
                 printer.message(club.signerNames(votes) + " began the same as request " + shortId(request.id())
                         + (hasVoted ? "; this wallet has signed it already" : "; this signs that one")
-                        + (payment.once().isEmpty() ? "; for a second one, add --again" : ""));
+                        + (payment.once().isEmpty() ? "; for a second one, add --another" : ""));
             }
             // After a change of the signers, a repeated vote completes those that are enough now.
             if (!hasVoted || votes.size() >= actor.signers().needed()) {

@@ -45,13 +45,13 @@ final class OnceIT {
                     err: 1 booked
                     me$ treasury expense ~/anna.wallet --to Cleo=3
                     me$ treasury expense ~/anna.wallet --to Cleo=3
-                    err: has signed it already … --again
+                    err: has signed it already … --another
                     me$ treasury expense ~/ben.wallet --to Cleo=3 --wait final
                     err: Anna began the same … enough signers
                     """);
             Clubs.awaitBalance(club, "Cleo", "23.00 EUR");
             assertThat(Clubs.requests(club, "treasury expense ~/anna.wallet --to Ben=1"))
-                    .isNotEqualTo(Clubs.requests(club, "treasury expense ~/ben.wallet --to Ben=1 --again"));
+                    .isNotEqualTo(Clubs.requests(club, "treasury expense ~/ben.wallet --to Ben=1 --another"));
             String mistake = club.me()
                     .run("wallet send ~/cleo.wallet --to treasury=2 --wait final")
                     .text();

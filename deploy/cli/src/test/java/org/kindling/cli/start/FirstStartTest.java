@@ -86,7 +86,7 @@ final class FirstStartTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"KINDLING_API_LISTEN, nowhere", "KINDLING_MINE, perhaps", "KINDLING_ADMINS, 0", "KINDLING_RULES, 1"})
+    @CsvSource({"KINDLING_API_LISTEN, nowhere", "KINDLING_MINE, perhaps", "KINDLING_ADMINS, 0", "KINDLING_RULES, 0"})
     void aFailureNamesTheVariableThatCausesIt(String variable, String value) {
         String[] words = ("init club --listen 127.0.0.1:0 --json --out " + directory.resolve("club") + " --data "
                         + directory.resolve("me"))

@@ -68,7 +68,7 @@ final class DuesSetCommand implements Runnable {
     private boolean isReplacing;
 
     @Option(
-            names = "--again",
+            names = "--ask-again",
             description = "Without names: also ask for periods whose dues were declined, waived or ended.")
     private boolean asksAgain;
 
@@ -164,7 +164,7 @@ final class DuesSetCommand implements Runnable {
         if (!ended.isEmpty()) {
             dispatch.printer()
                     .message("dues that were declined, waived or ended stay so for " + club.names(ended)
-                            + "; to ask again, name these members or add --again");
+                            + "; to ask again, name these members or add --ask-again");
         }
     }
 

@@ -61,7 +61,7 @@ final class ConfigurationTest {
     void settingHasOneMeaningInAllCommands() {
         Map<String, Set<String>> meanings = new TreeMap<>();
         for (OptionSpec option : options(Main.commandLine())) {
-            for (String name : Settings.keys(option)) {
+            for (String name : Settings.isSettable(option) ? Settings.keys(option) : List.<String>of()) {
                 meanings.computeIfAbsent(name, key -> new TreeSet<>())
                         .add(Settings.name(option) + " " + option.paramLabel().replaceFirst("^<.*>$", ""));
             }

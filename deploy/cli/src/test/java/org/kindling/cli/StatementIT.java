@@ -114,13 +114,13 @@ final class StatementIT {
                     me$ wallet history Anna --csv --until %2$s
                     out: ,50.00,,deposit
                     no out: 52.34
-                    me$ statement --out ~/day.csv --decimal-mark comma --proof%1$s
-                    me$ statement --out ~/day.html%1$s
-                    me$ statement Anna --out ~/anna.journal%1$s
-                    me$ statement --out ~/day.html
+                    me$ statement --file ~/day.csv --decimal-mark comma --with-proof%1$s
+                    me$ statement --file ~/day.html%1$s
+                    me$ statement Anna --file ~/anna.journal%1$s
+                    me$ statement --file ~/day.html
                     exit: 4
-                    me$ statement --since 2020-01-01 --out ~/longer.csv
-                    me$ statement --proof
+                    me$ statement --since 2020-01-01 --file ~/longer.csv
+                    me$ statement --with-proof
                     exit: 2
                     me$ statement --zone Mars
                     exit: 2
@@ -173,10 +173,10 @@ final class StatementIT {
     void hledgerAcceptsEveryJournalInStrictModeAndFindsTheBalancesOfTheLedger() throws Exception {
         try (TestNetwork club = Networks.club(directory, CLUB)) {
             String day = keepBooks(club).options();
-            club.me().run("statement --out ~/club.journal" + day).ok();
-            club.me().run("statement Anna --out ~/anna.journal" + day).ok();
+            club.me().run("statement --file ~/club.journal" + day).ok();
+            club.me().run("statement Anna --file ~/anna.journal" + day).ok();
             club.me()
-                    .run("statement ~/club/founder.wallet --out ~/treasury.journal" + day)
+                    .run("statement ~/club/founder.wallet --file ~/treasury.journal" + day)
                     .ok();
             Map<String, String> accounts =
                     Map.of("anna", "Anna", "ben", "<b>=1+1； Ben：", "cleo", "Cleo", "dora", "Dora");
@@ -223,7 +223,7 @@ final class StatementIT {
             club.play("""
                     admin@me$ member promote ~/anna.wallet --role member --wait final
                     me$ wallet send ~/club/founder.wallet --to %%s=25 --reference Rent --wait final
-                    me$ statement --since 2020-01-01 --out ~/first.csv --proof
+                    me$ statement --since 2020-01-01 --file ~/first.csv --with-proof
                     $ verify ~/first.csv.proof ~/first.csv%1$s
                     err: could be left out
                     admin@me$ network upgrade --until-active
@@ -236,14 +236,14 @@ final class StatementIT {
             club.play("""
                     admin@me$ member renew-secret --wait final
                     admin@me$ member revoke Anna --force --wait final
-                    me$ statement --since 2020-01-01 --out ~/all.html --proof
+                    me$ statement --since 2020-01-01 --file ~/all.html --with-proof
                     exit: 4
                     err: --with-secret
-                    me$ statement --since 2020-01-01 --out ~/all.html --proof --with-secret
+                    me$ statement --since 2020-01-01 --file ~/all.html --with-proof --with-secret
                     $ verify ~/all.html.proof ~/all.html%1$s
                     no err: could be left out
-                    me$ statement --since 2020-01-01 --out ~/later.csv
-                    me$ statement --since 2020-01-01 --out ~/latest.csv --proof --with-secret
+                    me$ statement --since 2020-01-01 --file ~/later.csv
+                    me$ statement --since 2020-01-01 --file ~/latest.csv --with-proof --with-secret
                     $ verify ~/latest.csv.proof ~/later.csv%1$s
                     me$ statement --since 2020-01-01
                     out: reward
@@ -260,7 +260,8 @@ final class StatementIT {
 
             assertThat(anna.path("opening").asLong()).isEqualTo(25);
             assertThat(anna.path("rows")).isEmpty();
-            next.run("statement --since 2020-01-01 --out ~/fork.csv --proof").ok();
+            next.run("statement --since 2020-01-01 --file ~/fork.csv --with-proof")
+                    .ok();
         }
     }
 

@@ -161,7 +161,7 @@ final class StatementCheck {
                     .orElseThrow(() -> new CommandFailed(
                                     ExitCode.VERIFICATION_FAILED,
                                     "the proof begins after the statement, ends before it, or lacks its account; make both"
-                                            + " together with 'kindling statement --proof'")
+                                            + " together with 'kindling statement --with-proof'")
                             .because("other-period"));
         } catch (TooLarge | ArithmeticException e) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(e.getMessage()), e).because("statement-too-large");

@@ -59,14 +59,14 @@ import picocli.CommandLine.Spec;
         name = "statement",
         description = {
             "Show or write the statement of an account or of the whole club.",
-            "It has the final transactions of a period between an opening and a closing balance, and sums by kind and category. With --proof, an auditor checks it with 'kindling verify' and no peer."
+            "It has the final transactions of a period between an opening and a closing balance, and sums by kind and category. --with-proof lets an auditor check it with 'kindling verify' and no peer."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling statement Anna --since 2026-03-01 --data me",
-            "  kindling statement --year 2026 --zone Europe/Berlin --out 2026.html",
-            "  kindling statement --year 2026 --out 2026.csv --proof"
+            "  kindling statement --year 2026 --zone Europe/Berlin --file 2026.html",
+            "  kindling statement --year 2026 --file 2026.csv --with-proof"
         })
 public final class StatementCommand implements Runnable {
     @Spec
@@ -99,7 +99,7 @@ public final class StatementCommand implements Runnable {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "text, csv, journal (for hledger) or html (default: by the ending of --out, or else text).")
+            description = "text, csv, journal (for hledger) or html (default: by the ending of --file, or else text).")
     private @Nullable Format format;
 
     @Option(
@@ -110,13 +110,13 @@ public final class StatementCommand implements Runnable {
     private @Nullable Mark mark;
 
     @Option(
-            names = "--out",
+            names = "--file",
             paramLabel = "FILE",
             description = "Write to this file; csv is then in the form that Excel opens.")
     private @Nullable Path out;
 
     @Option(
-            names = "--proof",
+            names = "--with-proof",
             description =
                     "Also write FILE.proof for an auditor. It shows all transactions of the network from the first day until now.")
     private boolean hasProof;
@@ -153,10 +153,10 @@ public final class StatementCommand implements Runnable {
         StatementQuery period = period();
         if (hasProof && (out == null || format() == Format.TEXT)) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "--proof needs a file in csv, journal or html, as in: --out statement.csv");
+                    ExitCode.USAGE, "--with-proof needs a file in csv, journal or html, as in: --file statement.csv");
         }
         if (!hasProof) {
-            IgnoredOption.warn(spec, "--with-secret", "--proof is not given");
+            IgnoredOption.warn(spec, "--with-secret", "--with-proof is not given");
         }
         if (format() != Format.CSV) {
             IgnoredOption.warn(spec, "--decimal-mark", "the format is not csv");
@@ -177,7 +177,7 @@ public final class StatementCommand implements Runnable {
             printer.line(text(answer.value()).stripTrailing());
         }
         if (!printer.isJson() && format() == Format.CSV) {
-            printer.message("for Excel, write the file with --out FILE.csv");
+            printer.message("for Excel, write the file with --file FILE.csv");
         }
     }
 

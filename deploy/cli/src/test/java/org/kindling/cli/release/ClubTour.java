@@ -91,7 +91,7 @@ final class ClubTour {
         see.run("prove {dues} --proof {dir}/dues.proof" + ME);
         see.run("verify {dir}/dues.proof --fingerprint {fingerprint}");
         see.show("statement --since 2020-01-01" + ME);
-        see.run("statement --since 2020-01-01 --out {dir}/year.csv --proof" + ME);
+        see.run("statement --since 2020-01-01 --file {dir}/year.csv --with-proof" + ME);
         see.run("verify {dir}/year.csv.proof {dir}/year.csv --fingerprint {fingerprint}");
         see.let(
                 "notarised",

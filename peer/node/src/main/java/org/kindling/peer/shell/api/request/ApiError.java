@@ -72,7 +72,7 @@ public enum ApiError {
     STATEMENT_TOO_LARGE(detail -> new Problem(422, "statement-too-large", "Too large", detail), "%s"),
     ADMINISTRATORS_ONLY(
             detail -> new Problem(403, "administrators-only", "Refused", detail),
-            "a phone gets this only in a private network, as an administrator or a signer of the treasury; 'kindling statement --proof' works at any peer"),
+            "a phone gets this only in a private network, as an administrator or a signer of the treasury; 'kindling statement --with-proof' works at any peer"),
     CONTAINS_SECRET(
             detail -> new Problem(409, "contains-secret", "The proof would show the secret", detail),
             "the secret of the network was renewed since the first day, so the proof would show it; if the auditor may know it, add --with-secret (secret=true); if not, do the same, and then run 'kindling member renew-secret' before you hand over the file"),

@@ -66,6 +66,7 @@ final class CommandsFitTogetherIT {
             Map.entry("request split ACCOUNT", TREASURY + " 1 %s"),
             Map.entry("request split --account", GUEST + " 1 treasury --account %s"),
             Map.entry("request list ACCOUNT", "%s"),
+            Map.entry("statement ACCOUNT", "%s"),
             Map.entry("order new --to", TREASURY + " --to %s=1" + PERIODS),
             Map.entry("order new --account", GUEST + " --to treasury=1 --account %s" + PERIODS),
             Map.entry("order list ACCOUNT", "%s"),
@@ -91,7 +92,7 @@ final class CommandsFitTogetherIT {
     private static final Set<String> REFUSED_ALIKE = Set.of("network recover --exclude");
 
     /** These answer with the name of the account. */
-    private static final Pattern NAMING = Pattern.compile("treasury|credit|request|order|dues|wallet pay-back");
+    private static final Pattern NAMING = Pattern.compile("treasury|credit|request|order|dues|statement|wallet pay-back");
 
     private static final Pattern ABOUT_ACCOUNT = Pattern.compile("\\b(ACCOUNT|MEMBER|KEY|ADDRESS(?!\\|CIDR))\\b");
 
@@ -143,6 +144,7 @@ final class CommandsFitTogetherIT {
             Map.entry("request pay", TREASURY + " 00000000"),
             Map.entry("request split", TREASURY + " 1 Ben"),
             Map.entry("request withdraw", TREASURY + " 00000000"),
+            Map.entry("statement", ""),
             Map.entry("status", ""),
             Map.entry("treasury", ""),
             Map.entry("treasury adopt", TREASURY),

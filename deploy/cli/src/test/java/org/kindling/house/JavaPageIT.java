@@ -81,7 +81,10 @@ final class JavaPageIT {
     }
 
     private void runPrograms() throws Exception {
-        try (LocalNetwork network = LocalNetwork.start(project.resolve("network"), 2)) {
+        try (LocalNetwork network = LocalNetwork.builder(project.resolve("network"))
+                .peers(1)
+                .membersOnly(true)
+                .start()) {
             KindlingClient client = network.peer(0).client();
             WalletFile.create(project.resolve("alice.wallet"), network.wallet(0).key());
             Files.writeString(project.resolve("minutes.pdf"), "The meeting was short.");

@@ -88,7 +88,8 @@ final class OnceIT {
                     fork$ import deposits ~/reworded.csv ~/anna.wallet --dry-run
                     err: booked before the fork
                     fork$ request new ~/cleo.wallet 1 --everyone
-                    err: without a name … asks Anna … asks Ben
+                    err: without a name … asks Anna
+                    err: asks Ben
                     no err: asks kd1
                     fork$ dues list
                     no out: kd1

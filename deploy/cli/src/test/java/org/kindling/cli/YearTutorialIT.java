@@ -185,6 +185,7 @@ final class YearTutorialIT {
         anna.field("Reference").fill("Dinner");
         anna.tick("Ben", "Clara");
         anna.tap("Review");
+        anna.sees("Your own share");
         assertThat(anna.text()).contains("33.33 EUR from\nBen, Clara", "Your own share\n33.34 EUR");
         anna.inspect("year-split");
         anna.tap("Send the request");

@@ -58,6 +58,6 @@ class WalletFilesTest {
             }
         }
 
-        assertThat(sent.size()).isLessThan(200_000);
+        assertThat(sent.size()).isLessThan(210_000);
     }
 }

@@ -66,7 +66,7 @@ public final class Books {
         return client.send(payee, new Payload.Ask(shares, purpose, schedule, newSerial()));
     }
 
-    /** Begins a standing order that nobody has asked for. */
+    /** Begins a standing order without a request from the payee. */
     public Receipt order(Wallet payer, String to, long units, Purpose purpose, Schedule schedule) throws IOException {
         Check.argument(schedule.isRecurring(), "an order has periods; pay a single amount at once");
         PublicKey firstKey = read(PeerRoutes.ACCOUNT.at(client.address(payer)))

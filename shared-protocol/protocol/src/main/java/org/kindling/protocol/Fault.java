@@ -137,7 +137,7 @@ public enum Fault {
     TREASURY_NAMED(Blame.NONE, "a second treasury"),
     WRONG_DIRECTION(Blame.NONE, "a booking whose kind does not fit its payer and payee"),
     ALREADY_BOOKED(Blame.NONE, "a booking or request that was made before"),
-    UNKNOWN_REQUEST(Blame.NONE, "a request that the ledger does not know"),
+    UNKNOWN_REQUEST(Blame.NONE, "a request that is not in the ledger"),
     REQUEST_CLOSED(Blame.NONE, "a request that was answered or ended before"),
     NOT_A_PARTY(Blame.NONE, "an answer to a request that only the other side can give"),
     NO_SUCH_DEBT(Blame.NONE, "a write-off of more than is owed"),

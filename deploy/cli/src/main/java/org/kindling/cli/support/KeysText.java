@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Signers;
 
 /** The keys of an account, in words. */
 public final class KeysText {
-    private static final Duration TREASURY_RECOVERY = Duration.ofDays(14);
+    private static final Duration TREASURY_RECOVERY = Duration.ofMillis(StoredBooks.TREASURY_RECOVERY_MILLIS);
 
     private KeysText() {}
 

@@ -479,8 +479,8 @@ public sealed interface Payload
 
     /**
      * The sender's key acts as one of several signers of a member's account, so that any number of payments can wait
-     * for signatures in the ledger. Its {@link Answer.Action#ACCEPT} is a vote, also for a single payment that nobody
-     * has asked for; with enough votes the request is agreed, and a {@link Collect} pays it. One signer is enough to
+     * for signatures in the ledger. Its {@link Answer.Action#ACCEPT} is a vote, also for a single payment without
+     * a request; with enough votes the request is agreed, and a {@link Collect} pays it. One signer is enough to
      * ask, to decline, to stop, and to withdraw what is still open.
      *
      * @param account its first key

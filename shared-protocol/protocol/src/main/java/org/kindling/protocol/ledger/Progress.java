@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
  *     next removal of either stops the order
  */
 public record Progress(Stage stage, int paid, int periods, int removals) {
-    /** Of a request that the ledger does not know. */
+    /** Of a request that is not in the state. */
     public static final Progress NONE = new Progress(Stage.NONE, 0, 0, 0);
 
     private static final int STAGES = 8;

@@ -220,7 +220,7 @@ final class DuesSetCommand implements Runnable {
 
     /**
      * The number of earlier requests with these terms, so that the ledger refuses the second of two equal commands.
-     * Empty if the state knows more than the list: the request of such a command.
+     * Empty if the state has more than the list: the request of such a command.
      */
     private OptionalLong serial(PublicKey payer, Terms part, Dues dues) {
         Club club = dues.club();

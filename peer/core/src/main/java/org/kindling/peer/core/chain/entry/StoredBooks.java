@@ -12,7 +12,7 @@ import org.kindling.protocol.ledger.Setting;
 /** The treasury, credit and requests in the entries of the state. */
 public final class StoredBooks {
     /** How long a recovery of the treasury takes unless its signers choose another delay: 14 days. */
-    static final long TREASURY_RECOVERY_MILLIS = 14 * 86_400_000L;
+    public static final long TREASURY_RECOVERY_MILLIS = 14 * 86_400_000L;
 
     /** The words of an entry are numbered with one byte. */
     private static final int REMOVALS_MAX = 254;

@@ -378,7 +378,7 @@ public final class Bookkeeper {
         send(request.payer(), new Payload.Answer(request, Action.ACCEPT));
     }
 
-    /** A standing order that nobody has asked for. */
+    /** A standing order without a request from the payee. */
     public void order() {
         allowCredit();
         PublicKey payer = anyMember();

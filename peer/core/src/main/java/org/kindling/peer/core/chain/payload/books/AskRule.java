@@ -12,7 +12,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 
-/** Opens requests that the ledger does not know yet. */
+/** Opens requests that are not in the state yet. */
 public record AskRule(Payload.Ask payload) implements PayloadRule {
     @Override
     public Feature feature() {

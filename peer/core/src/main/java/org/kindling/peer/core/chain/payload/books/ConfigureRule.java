@@ -28,7 +28,7 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         return isOfBooks() ? Feature.BOOKS : Feature.SETTINGS;
     }
 
-    /** How many votes a setting needs; 0 if nobody can vote. */
+    /** How many votes a setting needs; 0 if no key may vote. */
     public static int needed(NetworkSpec spec) {
         return spec.membership().isOn()
                 ? spec.membership().adminsNeeded()

@@ -92,7 +92,8 @@ final class CommandsFitTogetherIT {
     private static final Set<String> REFUSED_ALIKE = Set.of("network recover --exclude");
 
     /** These answer with the name of the account. */
-    private static final Pattern NAMING = Pattern.compile("treasury|credit|request|order|dues|statement|wallet pay-back");
+    private static final Pattern NAMING =
+            Pattern.compile("treasury|credit|request|order|dues|statement|wallet pay-back");
 
     private static final Pattern ABOUT_ACCOUNT = Pattern.compile("\\b(ACCOUNT|MEMBER|KEY|ADDRESS(?!\\|CIDR))\\b");
 

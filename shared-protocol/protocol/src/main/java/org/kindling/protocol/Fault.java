@@ -42,6 +42,9 @@ public enum Fault {
     RECORD_OF_ANOTHER_NETWORK(Blame.RUDE, "a peer record of another network"),
     RECEIPT_FORGED(Blame.HOSTILE, "a tracker receipt with an invalid signature, or issued to another peer"),
 
+    // files
+    PIECE_FORGED(Blame.HOSTILE, "a piece of a file that does not fit its root"),
+
     // transactions
     TRANSACTION_OF_ANOTHER_NETWORK(Blame.HOSTILE, "a transaction of another network or branch"),
     TRANSACTION_FORGED(Blame.HOSTILE, "a transaction with an invalid signature"),

@@ -87,7 +87,13 @@ public enum Domain {
     /** The checksum of a wallet link. */
     WALLET_LINK("kindling/wallet-link"),
     /** The id of a request, and the entries of the state that hold a club's books. */
-    BOOKS("kindling/books");
+    BOOKS("kindling/books"),
+    /** The id of a file. */
+    FILE("kindling/file"),
+    /** The id by which peers name the content of a file. */
+    CONTENT("kindling/content"),
+    /** The start of the answer to an audit. */
+    FILE_AUDIT("kindling/file-audit");
 
     private static final int TAG_LENGTH_MAX = 255;
 

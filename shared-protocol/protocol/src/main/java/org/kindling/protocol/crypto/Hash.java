@@ -1,5 +1,6 @@
 package org.kindling.protocol.crypto;
 
+import java.security.MessageDigest;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 
@@ -67,6 +68,18 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
         digest.add(first);
         digest.add(second);
         return digest.hash();
+    }
+
+    /** Plain SHA-256 of the bytes from {@code from} (inclusive) to {@code to} (exclusive). */
+    public static Hash sha256(byte[] bytes, int from, int to) {
+        Sha256 digest = Sha256.start();
+        digest.add(bytes, from, to);
+        return digest.hash();
+    }
+
+    /** A new SHA-256 digest for long input; it uses native code once {@link SignatureRule#best} has loaded that. */
+    public static MessageDigest digest() {
+        return Sha256.create(CorrettoProvider.loaded());
     }
 
     /** The hash with a copy of these 32 bytes. */

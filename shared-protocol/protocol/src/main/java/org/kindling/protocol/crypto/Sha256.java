@@ -96,7 +96,7 @@ final class Sha256 {
         isOpen = false;
     }
 
-    private static MessageDigest create(@Nullable Provider provider) {
+    static MessageDigest create(@Nullable Provider provider) {
         try {
             return provider == null
                     ? MessageDigest.getInstance(ALGORITHM)

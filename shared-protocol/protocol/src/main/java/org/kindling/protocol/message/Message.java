@@ -7,6 +7,7 @@ import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.announce.TrackerHead;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileStep;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.identity.WalletUrl;
@@ -112,6 +113,14 @@ public sealed interface Message {
         @Override
         public <R> R fold(MessageCases<R> cases) {
             return cases.servesWallets(this);
+        }
+    }
+
+    /** One step of the exchange of files. It is not passed on. */
+    record Files(FileStep step) implements Message {
+        @Override
+        public <R> R fold(MessageCases<R> cases) {
+            return cases.files(this);
         }
     }
 

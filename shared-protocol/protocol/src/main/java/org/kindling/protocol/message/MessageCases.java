@@ -2,6 +2,7 @@ package org.kindling.protocol.message;
 
 import java.nio.charset.StandardCharsets;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.file.FileStepCodec;
 import org.kindling.protocol.ledger.RuleChangeCodec;
 
 /**
@@ -99,6 +100,11 @@ public interface MessageCases<R> {
     default R servesWallets(Message.ServesWallets serves) {
         return unknown(new Message.Unknown(
                 /* kind= */ 32, Bytes.wrap(serves.url().text().getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    /** Programs written for earlier versions get it as an unknown kind. */
+    default R files(Message.Files files) {
+        return unknown(new Message.Unknown(/* kind= */ 34, FileStepCodec.encode(files.step())));
     }
 
     /** Programs written for earlier versions get it as an unknown kind without content. */

@@ -41,7 +41,8 @@ public enum MessageKind {
     PROPOSAL,
     SNAPSHOT,
     WALLET_URL,
-    SHORT_GOSSIP;
+    SHORT_GOSSIP,
+    FILES;
 
     private static final MessageCases<MessageKind> CASES = new MessageCases<>() {
         @Override
@@ -207,6 +208,11 @@ public enum MessageKind {
         @Override
         public MessageKind servesWallets(Message.ServesWallets serves) {
             return WALLET_URL;
+        }
+
+        @Override
+        public MessageKind files(Message.Files files) {
+            return FILES;
         }
 
         @Override

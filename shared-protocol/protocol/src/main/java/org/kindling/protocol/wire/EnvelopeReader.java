@@ -13,6 +13,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.announce.HeadCodec;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileStepCodec;
 import org.kindling.protocol.identity.IdentityReader;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.PeerRecord;
@@ -101,6 +102,7 @@ final class EnvelopeReader {
             case INTRODUCE ->
                 new Message.Introduce(
                         Offer.decode(CanonicalForm.bytes(in.getIntroduce().getOffer())));
+            case FILES -> new Message.Files(FileStepCodec.decode(in.getFiles().asReadOnlyByteBuffer()));
             case WALLET_URL ->
                 new Message.ServesWallets(new WalletUrl(in.getWalletUrl().getUrl()));
             case SNAPSHOT -> new Message.Snapshot(SnapshotCodec.step(in.getSnapshot()));

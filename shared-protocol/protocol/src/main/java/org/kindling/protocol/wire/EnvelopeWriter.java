@@ -9,6 +9,7 @@ import org.kindling.protocol.CanonicalForm;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.announce.HeadCodec;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileStepCodec;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -250,6 +251,11 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
     public EnvelopeMessage.Builder servesWallets(Message.ServesWallets serves) {
         return out.setWalletUrl(
                 WalletUrlMessage.newBuilder().setUrl(serves.url().text()));
+    }
+
+    @Override
+    public EnvelopeMessage.Builder files(Message.Files files) {
+        return out.setFiles(bytes(FileStepCodec.encode(files.step())));
     }
 
     @Override

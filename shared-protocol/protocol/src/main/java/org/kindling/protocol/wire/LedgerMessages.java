@@ -5,10 +5,12 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.CanonicalCursor;
 import org.kindling.protocol.CanonicalWriter;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileStepCodec;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
@@ -28,7 +30,7 @@ import org.kindling.protocol.schema.TransactionsMessage;
 import org.kindling.protocol.schema.VotesMessage;
 
 /**
- * Messages with transactions, their ids or votes, which are nearly all bytes that peers exchange. They are read in one
+ * Messages with transactions, their ids, votes or files, which are nearly all bytes that peers exchange. They are read in one
  * pass, and transactions are written without encoding them again.
  */
 final class LedgerMessages {
@@ -64,6 +66,10 @@ final class LedgerMessages {
                 message = Optional.of(new Message.IHave(ids(in.nested(), IHaveMessage.IDS_FIELD_NUMBER)));
             } else if (in.startsField(EnvelopeMessage.I_DONT_WANT_FIELD_NUMBER)) {
                 message = Optional.of(new Message.IDontWant(ids(in.nested(), IDontWantMessage.IDS_FIELD_NUMBER)));
+            } else if (in.startsField(EnvelopeMessage.FILES_FIELD_NUMBER)) {
+                CanonicalCursor step = in.nested();
+                message = Optional.of(new Message.Files(
+                        FileStepCodec.decode(ByteBuffer.wrap(payload, step.position(), step.size()))));
             }
             in.end();
             return message;
@@ -131,6 +137,11 @@ final class LedgerMessages {
                             answer.block().bytes());
             return written(
                     EncodedBlock.write(BlockTransactionsMessage.TRANSACTIONS_FIELD_NUMBER, answer.transactions(), out));
+        }
+        if (message instanceof Message.Files files) {
+            Bytes step = FileStepCodec.encode(files.step());
+            int kind = EnvelopeMessage.FILES_FIELD_NUMBER;
+            return written(new CanonicalWriter(CanonicalWriter.size(kind, step.size())).field(kind, step));
         }
         if (message instanceof Message.FullBlock answer) {
             EncodedBlock block = EncodedBlock.of(answer.block());

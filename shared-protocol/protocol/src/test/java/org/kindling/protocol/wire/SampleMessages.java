@@ -7,6 +7,10 @@ import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Samples;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.Content;
+import org.kindling.protocol.file.FileStep;
+import org.kindling.protocol.file.Slice;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.RuleSamples;
@@ -48,6 +52,23 @@ final class SampleMessages {
                 "knock",
                 new Message.Knock(new NetworkSecret(Samples.hash(20).bytes())
                         .proof(Samples.key(1).publicKey(), Samples.key(2).publicKey(), Optional.empty())));
+        Content.Id content = new Content(70_000, Hash.sha256(new byte[1])).id();
+        Slice slice = new Slice(1, 2);
+        all.put("files-greet", new Message.Files(new FileStep.Greet(true)));
+        all.put(
+                "files-have",
+                new Message.Files(new FileStep.Have(List.of(
+                        new FileStep.Claim(content, FileStep.Claim.Extent.ALSO, true, List.of(3, 70_000)),
+                        new FileStep.Claim(content, FileStep.Claim.Extent.WHOLE, false, List.of())))));
+        all.put("files-get", new Message.Files(new FileStep.Get(content, slice, true)));
+        all.put(
+                "files-data",
+                new Message.Files(new FileStep.Data(content, slice, Hash.ZERO.bytes(), Bytes.fromHex("010203"))));
+        all.put(
+                "files-refused",
+                new Message.Files(new FileStep.Refused(content, slice, FileStep.Refused.Reason.GIVEN)));
+        all.put("files-challenge", new Message.Files(new FileStep.Challenge(content, -2, List.of(0, 9))));
+        all.put("files-response", new Message.Files(new FileStep.Response(-2, Hash.sha256(new byte[2]))));
         all.put("wallet-url", new Message.ServesWallets(new WalletUrl("https://club.example")));
         all.put(
                 "carries",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.LinkOrigin;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.protocol.Fault;
@@ -252,6 +253,11 @@ public interface PeerView {
     /** Why an invitation does not admit a key now; its signatures are not checked. */
     default Optional<Fault> joinFault(PublicKey joining, Credential credential) {
         return Optional.of(Fault.MEMBERSHIP_UNKNOWN);
+    }
+
+    /** The files of the ledger, and their copies. Empty in other implementations. */
+    default Optional<FileStatus> files() {
+        return Optional.empty();
     }
 
     /** Where this peer serves wallets, and linked peers by their own word. */

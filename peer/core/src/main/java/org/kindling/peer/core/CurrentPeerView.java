@@ -18,12 +18,14 @@ import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.Voter;
+import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.Quota;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
+import org.kindling.peer.core.file.FileHandler;
 import org.kindling.peer.core.link.WalletUrls;
 import org.kindling.peer.core.membership.MemberForecasts;
 import org.kindling.peer.core.membership.MemberHandler;
@@ -81,6 +83,7 @@ final class CurrentPeerView implements PeerView {
     private final SnapshotJoin snapshotJoin;
     private final WalletUrls walletUrls;
     private final Voters voters;
+    private final FileHandler files;
 
     /** @param now time of the latest step, Unix milliseconds */
     CurrentPeerView(PeerComponents components, Handlers handlers, LongSupplier now) {
@@ -95,6 +98,12 @@ final class CurrentPeerView implements PeerView {
         this.snapshotJoin = handlers.snapshotJoin;
         this.walletUrls = handlers.walletUrls;
         this.voters = handlers.voters;
+        this.files = handlers.files;
+    }
+
+    @Override
+    public Optional<FileStatus> files() {
+        return Optional.of(files.status());
     }
 
     @Override

@@ -54,6 +54,11 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
     }
 
     @Override
+    public void fileNews(Event.FileNews event) {
+        handlers.files.happened(event.news(), nowMillis);
+    }
+
+    @Override
     public void instructed(Event.Instructed event) {
         event.instruction().fold(new InstructionDispatcher());
     }

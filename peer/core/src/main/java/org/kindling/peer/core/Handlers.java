@@ -15,6 +15,7 @@ import org.kindling.peer.core.block.RequestHandler;
 import org.kindling.peer.core.block.TipHandler;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.file.FileHandler;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.link.DiscoveryRequestHandler;
 import org.kindling.peer.core.link.HandshakeHandler;
@@ -71,6 +72,7 @@ final class Handlers {
     final RecordHandler records;
     final ReceiptHandler receipts;
     final DiscoveryRequestHandler discoveryRequests;
+    final FileHandler files;
     final LinkLifecycle links;
     final HandshakeHandler handshakes;
 
@@ -124,6 +126,7 @@ final class Handlers {
         records = new RecordHandler(limits.discovery(), peer.announced, peer.secret, discovery, operations, out);
         receipts = new ReceiptHandler(peer.secret, sessions, discovery, peer.localAddress, records, operations, out);
         discoveryRequests = new DiscoveryRequestHandler(spec, sessions, discovery, peer.ownRecord, out);
+        files = files(peer, admission, nowMillis);
         links = links(peer, admission);
         handshakes =
                 new HandshakeHandler(setup, links, admission, sessions, discovery, peer.ownRecord, chain, records, out);
@@ -147,6 +150,12 @@ final class Handlers {
     private MemberLedger ledger(PeerComponents peer) {
         return new MemberLedger(
                 peer.setup.spec(), peer.chain, peer.finality, peer.rest, peer.sync, peer.clock, peer.storage, ownVotes);
+    }
+
+    private static FileHandler files(PeerComponents peer, Admission admission, long nowMillis) {
+        FileHandler.Ledger ledger =
+                new FileHandler.Ledger(peer.chain, peer.finalHeight, peer.finality, admission::isMember);
+        return new FileHandler(peer.setup, ledger, peer.sessions, peer.out, nowMillis);
     }
 
     private LinkLifecycle links(PeerComponents peer, Admission admission) {
@@ -182,6 +191,7 @@ final class Handlers {
                 peer.traversal,
                 carriers,
                 walletUrls,
+                files,
                 peer.gossip,
                 peer.mempool,
                 peer.compactBlocks,

@@ -242,6 +242,11 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     }
 
     @Override
+    public Optional<Fault> files(Message.Files files) {
+        return handlers.files.received(link, files.step(), nowMillis);
+    }
+
+    @Override
     public Optional<Fault> unknown(Message.Unknown unknown) {
         return Optional.of(Fault.UNKNOWN_MESSAGE);
     }

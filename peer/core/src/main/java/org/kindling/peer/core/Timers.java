@@ -81,7 +81,8 @@ final class Timers {
                 Timer.withoutDeadline(now -> handlers.maintenance.writeDue()),
                 Timer.withoutDeadline(handlers.blocks::requestMissing).onlyWhile(isWritable),
                 Timer.withoutDeadline(handlers.damagedBlocks::request).onlyWhile(isWritable),
-                Timer.of(handlers.production::wake, handlers.production::nextDeadline));
+                Timer.of(handlers.production::wake, handlers.production::nextDeadline),
+                new Timer(this::exchangeFiles, handlers.files::nextDeadlineMillis));
     }
 
     /** Runs every component whose deadline has passed. */
@@ -134,6 +135,12 @@ final class Timers {
             handlers.links.penalise(late, Fault.BROKEN_PROMISE, nowMillis);
         }
         peer.gossip.confirm(peer.chain.headHeader(), nowMillis, peer.out);
+    }
+
+    private void exchangeFiles(long nowMillis) {
+        for (LinkId forger : handlers.files.wake(nowMillis)) {
+            handlers.links.penalise(forger, Fault.PIECE_FORGED, nowMillis);
+        }
     }
 
     private void sync(long nowMillis) {

@@ -7,6 +7,8 @@ import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.file.FileReply;
+import org.kindling.peer.boundary.file.FileTask;
 import org.kindling.peer.boundary.nat.SignalChannel;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.protocol.Fault;
@@ -177,6 +179,22 @@ public sealed interface Action {
         }
     }
 
+    /** {@link FileEvent.Done} or {@link FileEvent.Failed} follows. */
+    record UseFiles(FileTask task) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.useFiles(this);
+        }
+    }
+
+    /** Answers the {@link FileEvent.Asked} with this number. */
+    record AnswerFiles(long number, FileReply reply) implements Action {
+        @Override
+        public void visit(Cases cases) {
+            cases.answerFiles(this);
+        }
+    }
+
     record Report(Fact fact) implements Action {
         @Override
         public void visit(Cases cases) {
@@ -215,6 +233,10 @@ public sealed interface Action {
         void stopTracker(StopTracker action);
 
         void compute(Compute action);
+
+        void useFiles(UseFiles action);
+
+        void answerFiles(AnswerFiles action);
 
         void report(Report action);
     }

@@ -9,6 +9,7 @@ import org.kindling.peer.boundary.SourceReason;
 import org.kindling.peer.boundary.StorageFault;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.TrackerFault;
+import org.kindling.peer.boundary.file.FileEvent;
 import org.kindling.peer.boundary.nat.PortMapping;
 import org.kindling.peer.boundary.nat.SignalChannel;
 import org.kindling.protocol.Check;
@@ -234,6 +235,13 @@ public sealed interface Event {
         }
     }
 
+    record FileNews(FileEvent news) implements Event {
+        @Override
+        public void visit(Cases cases) {
+            cases.fileNews(this);
+        }
+    }
+
     /** An operator command. */
     record Instructed(Instruction instruction) implements Event {
         @Override
@@ -285,6 +293,8 @@ public sealed interface Event {
         void signallingClosed(SignallingClosed event);
 
         void portMapped(PortMapped event);
+
+        void fileNews(FileNews event);
 
         void instructed(Instructed event);
     }

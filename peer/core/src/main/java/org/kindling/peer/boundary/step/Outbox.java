@@ -10,6 +10,8 @@ import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.file.FileReply;
+import org.kindling.peer.boundary.file.FileTask;
 import org.kindling.peer.boundary.nat.SignalChannel;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.protocol.Fault;
@@ -102,6 +104,14 @@ public final class Outbox {
         Token token = new Token(++lastToken);
         actions.add(new Action.Compute(token, computation));
         return token;
+    }
+
+    public void useFiles(FileTask task) {
+        actions.add(new Action.UseFiles(task));
+    }
+
+    public void answerFiles(long number, FileReply reply) {
+        actions.add(new Action.AnswerFiles(number, reply));
     }
 
     public void report(Fact fact) {

@@ -3,6 +3,7 @@ package org.kindling.peer.core.link;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
+import org.kindling.peer.core.file.FileHandler;
 import org.kindling.peer.core.gossip.CompactBlocks;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.membership.CarrierHandler;
@@ -19,6 +20,7 @@ public final class LinkProtocols {
     private final Traversal traversal;
     private final CarrierHandler carriers;
     private final WalletUrls walletUrls;
+    private final FileHandler files;
     private final Gossip gossip;
     private final Mempool mempool;
     private final CompactBlocks compactBlocks;
@@ -32,6 +34,7 @@ public final class LinkProtocols {
             Traversal traversal,
             CarrierHandler carriers,
             WalletUrls walletUrls,
+            FileHandler files,
             Gossip gossip,
             Mempool mempool,
             CompactBlocks compactBlocks,
@@ -43,6 +46,7 @@ public final class LinkProtocols {
         this.traversal = traversal;
         this.carriers = carriers;
         this.walletUrls = walletUrls;
+        this.files = files;
         this.gossip = gossip;
         this.mempool = mempool;
         this.compactBlocks = compactBlocks;
@@ -64,6 +68,7 @@ public final class LinkProtocols {
             traversal.established(session, nowMillis);
             carriers.established(link);
             walletUrls.established(link);
+            files.established();
             gossip.shortForms().offer(link, out);
             gossip.established(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
             finality.sendState(link, nowMillis, out);
@@ -79,6 +84,7 @@ public final class LinkProtocols {
         traversal.ended(link, nowMillis);
         carriers.lost(link);
         walletUrls.lost(link);
+        files.lost(link);
         gossip.lost(link);
         compactBlocks.lost(link);
         sync.lost(link);

@@ -139,6 +139,12 @@ public final class Admission {
         return isAnswered(link) && !unproven.contains(link);
     }
 
+    /** Whether the ledger counts the remote end, in any network with members; an invitation is not enough. */
+    public boolean isMember(Session session) {
+        return !setup.spec().membership().isOn()
+                || (isProven(session.link()) && ledger.counts(session.key(), carriers.keyAt(session)));
+    }
+
     boolean hasMemberLink(Predicate<LinkId> matches) {
         return sessions.established().stream()
                 .map(Session::link)

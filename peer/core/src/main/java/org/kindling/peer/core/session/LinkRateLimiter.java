@@ -23,6 +23,10 @@ import org.kindling.protocol.message.Message;
  * response may have millions.
  */
 final class LinkRateLimiter {
+    /** Above what one core can request and verify. */
+    private static final int FILE_STEPS_PER_SECOND = 50_000;
+
+    private final TokenBucket fileSteps;
     private final TokenBucket messages;
     private final TokenBucket bytes;
     private final TokenBucket syncRequests;
@@ -36,6 +40,7 @@ final class LinkRateLimiter {
         this.bytes = new TokenBucket(links.bytesPerSecond(), links.bytesBurst(), nowMillis);
         this.syncRequests = new TokenBucket(links.questionsPerSecond(), links.questionsBurst(), nowMillis);
         this.responseBytes = new TokenBucket(links.bytesPerSecond(), links.bytesBurst(), nowMillis);
+        this.fileSteps = new TokenBucket(FILE_STEPS_PER_SECOND, FILE_STEPS_PER_SECOND, nowMillis);
         this.expectedResponses = new ExpectedResponses(limits);
     }
 
@@ -47,6 +52,9 @@ final class LinkRateLimiter {
     Optional<Fault> refusal(Message message, int sizeBytes, long nowMillis) {
         receivedBytes += sizeBytes;
         MessageTraffic traffic = MessageTraffic.of(message);
+        if (traffic.trafficClass() == TrafficClass.FILES) {
+            return fileSteps.take(1, nowMillis) ? Optional.empty() : Optional.of(Fault.TOO_FAST);
+        }
         Optional<ResponseKind> response = traffic.response();
         if (response.isPresent() && expectedResponses.accept(response.get(), nowMillis)) {
             return response.get().isFreeOfBytes() || bytes.take(sizeBytes, nowMillis)

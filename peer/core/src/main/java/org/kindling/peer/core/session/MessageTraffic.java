@@ -53,6 +53,8 @@ record MessageTraffic(TrafficClass trafficClass, int weight, Optional<ResponseKi
         HANDSHAKE,
         /** A request of a syncing peer, with an allowance of its own. */
         SYNC_REQUEST,
+        /** A step of the exchange of files, with an allowance of its own; the exchange refuses unrequested bytes. */
+        FILES,
         /** All other messages; expected responses are free. */
         GENERAL
     }
@@ -63,6 +65,7 @@ record MessageTraffic(TrafficClass trafficClass, int weight, Optional<ResponseKi
     private static final Expected NOT_FOUND = new Expected(ResponseKind.NOT_FOUND, 1);
     private static final MessageTraffic HANDSHAKE = simple(TrafficClass.HANDSHAKE);
     private static final MessageTraffic GENERAL = simple(TrafficClass.GENERAL);
+    private static final MessageTraffic FILES = simple(TrafficClass.FILES);
     private static final MessageTraffic GET_SPEC = request(TrafficClass.HANDSHAKE, ResponseKind.SPEC);
     private static final MessageTraffic PING = request(TrafficClass.GENERAL, ResponseKind.PONG);
     private static final MessageTraffic GET_PEERS = request(TrafficClass.GENERAL, ResponseKind.PEERS);
@@ -71,6 +74,7 @@ record MessageTraffic(TrafficClass trafficClass, int weight, Optional<ResponseKi
     static MessageTraffic of(Message message) {
         return switch (MessageKind.of(message)) {
             case HELLO, KNOCK, GOODBYE -> HANDSHAKE;
+            case FILES -> FILES;
             case GET_SPEC -> GET_SPEC;
             case PING -> PING;
             case GET_PEERS -> GET_PEERS;

@@ -36,7 +36,7 @@ public final class FinalHeight {
     }
 
     /** Height of the last final block. */
-    long height() {
+    public long height() {
         if (!spec.voting().isOn()) {
             return Math.max(0, chain.height().value() - DEPTH);
         }

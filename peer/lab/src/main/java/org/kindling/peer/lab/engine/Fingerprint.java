@@ -15,6 +15,7 @@ import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileStepCodec;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.RuleChangeCodec;
@@ -231,6 +232,11 @@ final class Fingerprint
     }
 
     @Override
+    public void fileNews(Event.FileNews event) {
+        kind(61).text(event.news().getClass().getSimpleName());
+    }
+
+    @Override
     public void instructed(Event.Instructed event) {
         kind(14).text(event.instruction().getClass().getSimpleName());
     }
@@ -310,6 +316,16 @@ final class Fingerprint
     @Override
     public void compute(Action.Compute action) {
         kind(38).number(action.token().value());
+    }
+
+    @Override
+    public void useFiles(Action.UseFiles action) {
+        kind(62).number(action.task().number()).number(action.task().bytes());
+    }
+
+    @Override
+    public void answerFiles(Action.AnswerFiles action) {
+        kind(63).number(action.number()).text(action.reply().getClass().getSimpleName());
     }
 
     @Override
@@ -571,6 +587,11 @@ final class Fingerprint
         gossip.have().forEach(this::number);
         gossip.want().forEach(this::number);
         return this;
+    }
+
+    @Override
+    public Fingerprint files(Message.Files files) {
+        return kind(60).text(files.step().getClass().getSimpleName()).number(FileStepCodec.size(files.step()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.kindling.peer.lab.engine;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.TrackerFault;
+import org.kindling.peer.boundary.file.FileEvent;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 
@@ -91,6 +92,16 @@ record SimulatedActions(LabPeer peer) implements Action.Cases {
     public void compute(Action.Compute action) {
         peer.simulation().computationCache().perform(peer, action);
     }
+
+    @Override
+    public void useFiles(Action.UseFiles action) {
+        peer.deliverAfter(
+                0, new Event.FileNews(new FileEvent.Failed(action.task().number(), "no disk for files")));
+    }
+
+    /** Does nothing: step listeners have seen the reply already. */
+    @Override
+    public void answerFiles(Action.AnswerFiles action) {}
 
     /** Does nothing: step listeners have seen the fact already. */
     @Override

@@ -1,6 +1,7 @@
 package org.kindling.peer.lab.model;
 
 import java.util.List;
+import org.kindling.protocol.file.FileStepCodec;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.Certificate;
@@ -204,6 +205,11 @@ public final class MessageSize implements MessageCases<Integer> {
     @Override
     public Integer shortGossip(Message.ShortGossip gossip) {
         return Integer.BYTES + (gossip.have().size() + gossip.want().size()) * Long.BYTES;
+    }
+
+    @Override
+    public Integer files(Message.Files files) {
+        return FileStepCodec.size(files.step());
     }
 
     @Override

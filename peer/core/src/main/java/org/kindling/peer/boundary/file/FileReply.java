@@ -1,0 +1,16 @@
+package org.kindling.peer.boundary.file;
+
+import org.kindling.protocol.Bytes;
+
+/** The answer to a {@link FileRequest}. */
+public sealed interface FileReply {
+
+    record Piece(Bytes bytes) implements FileReply {}
+
+    /** @param bytes the offset at which to continue; the size only once the content is verified and on disk */
+    record Received(long bytes) implements FileReply {}
+
+    record Begun() implements FileReply {}
+
+    record Refused(FileRefusal reason) implements FileReply {}
+}

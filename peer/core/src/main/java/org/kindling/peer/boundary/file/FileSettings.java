@@ -1,0 +1,41 @@
+package org.kindling.peer.boundary.file;
+
+import java.util.OptionalLong;
+import org.kindling.protocol.Check;
+
+/**
+ * How much of its disk a peer gives to files.
+ *
+ * @param quotaBytes for all files; if empty, 10 GiB in a network with members, and nothing in others
+ * @param shareBytes for those of one member; if empty, a quarter of the quota. Administrators and the treasury may use
+ *     all of the quota, and all keys without a role have one share together
+ * @param reserveBytes free space that is left to the ledger
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record FileSettings(OptionalLong quotaBytes, OptionalLong shareBytes, long reserveBytes) {
+
+    public static final FileSettings STANDARD =
+            new FileSettings(OptionalLong.empty(), OptionalLong.empty(), /* reserveBytes= */ 1L << 30);
+
+    private static final long MEMBERS_QUOTA_BYTES = 10L << 30;
+    private static final int SHARES = 4;
+
+    public FileSettings {
+        Check.argument(
+                quotaBytes.orElse(0) >= 0 && shareBytes.orElse(0) >= 0 && reserveBytes >= 0,
+                "a negative number of bytes");
+    }
+
+    /** This quota, which one member may use alone. */
+    public static FileSettings of(long quotaBytes) {
+        return new FileSettings(OptionalLong.of(quotaBytes), OptionalLong.of(quotaBytes), STANDARD.reserveBytes);
+    }
+
+    public long quota(boolean hasMembers) {
+        return quotaBytes.orElse(hasMembers ? MEMBERS_QUOTA_BYTES : 0);
+    }
+
+    public long share(boolean hasMembers) {
+        return Math.min(quota(hasMembers), shareBytes.orElse(quota(hasMembers) / SHARES));
+    }
+}

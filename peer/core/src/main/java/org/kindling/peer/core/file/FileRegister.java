@@ -1,0 +1,148 @@
+package org.kindling.peer.core.file;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.file.ListedFile;
+import org.kindling.peer.boundary.file.ListedFile.Act;
+import org.kindling.peer.boundary.file.ListedFile.Removal;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileEntry;
+import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberRole;
+
+/** The files of a chain. The state knows nothing of them, so they follow from its transactions, oldest first. */
+public final class FileRegister {
+
+    /** For so long a removed file can be restored. */
+    public static final long RESTORE_MILLIS = 30L * 24 * 3_600_000;
+
+    /** The most files that are not removed; a record of a further one has no effect. */
+    public static final int FILES_MAX = 100_000;
+
+    /** The same for one owner. */
+    public static final int OWN_FILES_MAX = 50_000;
+
+    private final int adminsNeeded;
+    private final Set<PublicKey> admins;
+    private final Map<Hash, ListedFile> files = new LinkedHashMap<>();
+    private final Map<PublicKey, Integer> presentByOwner = new HashMap<>();
+    private int present;
+    private @Nullable List<ListedFile> listed;
+
+    public FileRegister(NetworkSpec spec) {
+        this.adminsNeeded = spec.membership().adminsNeeded();
+        this.admins = new HashSet<>(spec.membership().admins());
+    }
+
+    /** Adds the next block; those without a record of files and without a change of members may be left out. */
+    public void add(Block block) {
+        for (Transaction transaction : block.transactions()) {
+            PublicKey sender = transaction.body().sender();
+            Payloads.credential(transaction.body().payload())
+                    .ifPresent(used ->
+                            assign(sender, Optional.of(used.grant().content().role())));
+            Payloads.decision(transaction)
+                    .ifPresent(change ->
+                            assign(change.content().member(), change.content().role()));
+            FileRecord.in(transaction)
+                    .ifPresent(record -> apply(
+                            record,
+                            new Act(
+                                    sender,
+                                    transaction.id(),
+                                    block.height(),
+                                    block.header().timeMillis())));
+        }
+    }
+
+    /** Oldest first; the same object until a block changes a file. */
+    public List<ListedFile> files() {
+        if (listed == null) {
+            listed = List.copyOf(files.values());
+        }
+        return listed;
+    }
+
+    private void assign(PublicKey key, Optional<MemberRole> role) {
+        if (new MemberEntry(role, 0).is(MemberRole.ADMIN)) {
+            admins.add(key);
+        } else {
+            admins.remove(key);
+        }
+    }
+
+    private void apply(FileRecord record, Act act) {
+        if (record instanceof FileRecord.Add add) {
+            for (FileEntry entry : add.files()) {
+                list(new ListedFile(add.id(act.sender(), entry), entry, add.attachedTo(), act, Optional.empty()));
+            }
+        } else {
+            FileRecord.Change change = (FileRecord.Change) record;
+            for (Hash id : change.files()) {
+                ListedFile file = files.get(id);
+                boolean isPermitted = file != null && (file.owner().equals(act.sender()) || isAdmin(act));
+                if (file != null && isPermitted && !file.isErasedAt(act.height(), act.timeMillis())) {
+                    put(changed(file, change.kind(), act));
+                }
+            }
+        }
+    }
+
+    /** Adding a file again restores it, or lists it anew after its erasure. */
+    private void list(ListedFile file) {
+        Act act = file.added();
+        ListedFile known = files.get(file.id());
+        boolean isNew = known == null || known.isErasedAt(act.height(), act.timeMillis());
+        put(known == null || isNew ? file : changed(known, FileRecord.Change.Kind.RESTORE, act));
+    }
+
+    private ListedFile changed(ListedFile file, FileRecord.Change.Kind kind, Act act) {
+        boolean isImposed = file.removal().filter(Removal::isImposed).isPresent();
+        if (kind == FileRecord.Change.Kind.RESTORE) {
+            return isImposed && !isAdmin(act) ? file : file.with(Optional.empty());
+        }
+        Set<PublicKey> votes =
+                new LinkedHashSet<>(file.removal().map(Removal::votes).orElse(List.of()));
+        votes.retainAll(admins);
+        boolean isVote = kind == FileRecord.Change.Kind.ERASE && isAdmin(act);
+        if (isVote) {
+            votes.add(act.sender());
+        }
+        long erasureMillis = isVote && votes.size() >= adminsNeeded
+                ? act.timeMillis()
+                : file.removal().map(Removal::erasureMillis).orElse(act.timeMillis() + RESTORE_MILLIS);
+        return file.with(Optional.of(
+                new Removal(act, isImposed || !file.owner().equals(act.sender()), erasureMillis, List.copyOf(votes))));
+    }
+
+    private boolean isAdmin(Act act) {
+        return admins.contains(act.sender());
+    }
+
+    private void put(ListedFile file) {
+        ListedFile before = files.get(file.id());
+        int more = (file.removal().isEmpty() ? 1 : 0)
+                - (before != null && before.removal().isEmpty() ? 1 : 0);
+        boolean isFull = present >= FILES_MAX || presentByOwner.getOrDefault(file.owner(), 0) >= OWN_FILES_MAX;
+        boolean isRestored = before != null && before.added().equals(file.added());
+        if (!file.equals(before) && (more <= 0 || !isFull || isRestored)) {
+            files.put(file.id(), file);
+            present += more;
+            presentByOwner.merge(file.owner(), more, Integer::sum);
+            listed = null;
+        }
+    }
+}

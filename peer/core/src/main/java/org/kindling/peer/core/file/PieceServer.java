@@ -1,0 +1,149 @@
+package org.kindling.peer.core.file;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.Content;
+import org.kindling.protocol.file.FileStep;
+import org.kindling.protocol.file.FileStep.Refused.Reason;
+import org.kindling.protocol.file.Slice;
+import org.kindling.protocol.identity.NodeId;
+
+/**
+ * Answers the requests and the audits of partners.
+ *
+ * <p>While this peer has the only whole copy that it knows of, it gives each piece to one partner, as in BEP 16.
+ * Rationale: the others get it from there, so the uplink of the origin carries about one copy.
+ */
+final class PieceServer {
+
+    /** Open requests and audits of one link. */
+    private static final int REQUESTS_MAX = 128;
+
+    private static final int SEEDED_MAX = 1_024;
+
+    private final Shelf shelf;
+    private final Partners partners;
+    private final Announcer announcer;
+    private final NodeId self;
+    private final Map<Partner, Load> loads = new HashMap<>();
+
+    /** For each piece the number of the partner that got it; 0 for none. */
+    private final Map<Holding, int[]> given = new BoundedMap<>(SEEDED_MAX);
+
+    private int lastNumber;
+    private long sentBytes;
+
+    private static final class Load {
+        final int number;
+        int requests;
+        long bytes;
+
+        Load(int number) {
+            this.number = number;
+        }
+    }
+
+    PieceServer(Shelf shelf, Partners partners, Announcer announcer, NodeId self) {
+        this.shelf = shelf;
+        this.partners = partners;
+        this.announcer = announcer;
+        this.self = self;
+    }
+
+    void added(Partner partner) {
+        loads.put(partner, new Load(++lastNumber));
+    }
+
+    void lost(Partner partner) {
+        loads.remove(partner);
+    }
+
+    long sentBytes() {
+        return sentBytes;
+    }
+
+    void asked(Partner from, FileStep.Get get) {
+        Load load = Objects.requireNonNull(loads.get(from));
+        Slice slice = get.slice();
+        Optional<Holding> listed = shelf.listed(get.content());
+        if (listed.filter(found -> found.content.contains(slice) && found.offers(slice.piece()))
+                .isEmpty()) {
+            refuse(from, get, Reason.LACKING);
+            return;
+        }
+        Holding holding = listed.orElseThrow();
+        int bytes = holding.content.length(slice);
+        if (load.requests >= REQUESTS_MAX || load.bytes > RequestWindow.BYTES_MAX) {
+            refuse(from, get, Reason.BUSY);
+        } else if (!get.isInsisting() && !give(holding, slice.piece(), load.number)) {
+            refuse(from, get, Reason.GIVEN);
+        } else {
+            load.requests++;
+            load.bytes += bytes;
+            shelf.read(holding, bytes, store -> store.read(holding.content, slice), result -> {
+                load.requests--;
+                load.bytes -= bytes;
+                if (result.isPresent() && holding.isListed() && partners.isWelcome(from)) {
+                    sentBytes += bytes;
+                    partners.send(
+                            from.link(),
+                            new FileStep.Data(
+                                    holding.id,
+                                    slice,
+                                    result.get().path(),
+                                    result.get().bytes()));
+                } else if (!from.isLost) {
+                    refuse(from, get, Reason.LACKING);
+                }
+            });
+        }
+    }
+
+    void challenged(Partner from, FileStep.Challenge challenge) {
+        Load load = Objects.requireNonNull(loads.get(from));
+        Optional<Holding> whole = shelf.listed(challenge.content())
+                .filter(holding -> holding.isWhole()
+                        && load.requests < REQUESTS_MAX
+                        && challenge.pieces().stream().allMatch(piece -> piece < holding.content.pieces()));
+        if (whole.isEmpty()) {
+            partners.send(from.link(), new FileStep.Response(challenge.nonce(), Hash.ZERO));
+            return;
+        }
+        Content content = whole.get().content;
+        load.requests++;
+        shelf.read(whole.get(), Audits.bytes(content), store -> store.digest(content, challenge, self), digest -> {
+            load.requests--;
+            if (!from.isLost) {
+                partners.send(from.link(), new FileStep.Response(challenge.nonce(), digest.orElse(Hash.ZERO)));
+            }
+        });
+    }
+
+    /** @return false if the piece is reserved for another partner */
+    private boolean give(Holding holding, int piece, int number) {
+        if (!holding.isWhole() || partners.count(other -> other.seemsWhole(holding)) > 0) {
+            given.remove(holding);
+            return true;
+        }
+        int[] receivers = given.get(holding);
+        if (receivers == null) {
+            receivers = new int[holding.content.pieces()];
+            given.put(holding, receivers);
+        }
+        if (receivers[piece] == 0) {
+            receivers[piece] = number;
+        }
+        return receivers[piece] == number;
+    }
+
+    private void refuse(Partner partner, FileStep.Get get, Reason reason) {
+        partners.send(partner.link(), new FileStep.Refused(get.content(), get.slice(), reason));
+        if (reason == Reason.LACKING) {
+            shelf.listed(get.content()).ifPresent(holding -> announcer.repeat(partner, holding));
+        }
+    }
+}

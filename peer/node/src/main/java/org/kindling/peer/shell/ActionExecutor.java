@@ -12,6 +12,7 @@ import org.kindling.peer.boundary.SourceReason;
 import org.kindling.peer.boundary.TrackerFault.Kind;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.shell.file.FileService;
 import org.kindling.peer.shell.net.RecentFailures;
 import org.kindling.peer.shell.net.Transport;
 import org.kindling.peer.shell.seed.SeedClient;
@@ -29,6 +30,7 @@ final class ActionExecutor implements Action.Cases {
     private final SeedClient seeds;
     private final StandInTracker standIn;
     private final DiskWriter disk;
+    private final FileService files;
     private final Consumer<Event> events;
     private final Consumer<Fact> facts;
     private final Consumer<Throwable> bugs;
@@ -45,6 +47,7 @@ final class ActionExecutor implements Action.Cases {
             SeedClient seeds,
             StandInTracker standIn,
             DiskWriter disk,
+            FileService files,
             Consumer<Event> events,
             Consumer<Fact> facts,
             Consumer<Throwable> bugs) {
@@ -54,6 +57,7 @@ final class ActionExecutor implements Action.Cases {
         this.seeds = seeds;
         this.standIn = standIn;
         this.disk = disk;
+        this.files = files;
         this.events = events;
         this.facts = facts;
         this.bugs = bugs;
@@ -174,6 +178,16 @@ final class ActionExecutor implements Action.Cases {
                 bugs.accept(bug);
             }
         });
+    }
+
+    @Override
+    public void useFiles(Action.UseFiles action) {
+        files.run(action.task());
+    }
+
+    @Override
+    public void answerFiles(Action.AnswerFiles action) {
+        files.answer(action.number(), action.reply());
     }
 
     @Override

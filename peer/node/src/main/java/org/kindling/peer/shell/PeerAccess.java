@@ -12,6 +12,9 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.file.FileRefusal;
+import org.kindling.peer.boundary.file.FileReply;
+import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
 import org.kindling.peer.shell.disk.RecentDiskReports;
@@ -50,6 +53,11 @@ public interface PeerAccess {
      * a failed future.
      */
     Future<Verdict> submit(Transaction transaction);
+
+    /** Reads, uploads or checks files; a refusal is a {@link FileReply}, not a failed future. */
+    default Future<FileReply> files(FileRequest request) {
+        return Future.succeededFuture(new FileReply.Refused(FileRefusal.NOT_STORING));
+    }
 
     /** Gives the peer an instruction; completes when the peer has processed it. */
     Future<Void> instruct(Instruction instruction);

@@ -9,6 +9,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,8 @@ import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.VotingFact;
+import org.kindling.peer.boundary.file.FileReply;
+import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.shell.diagnosis.DuplicateNode;
@@ -35,6 +38,7 @@ import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
 import org.kindling.peer.shell.disk.store.OpenDirectory;
+import org.kindling.peer.shell.file.FileService;
 import org.kindling.peer.shell.net.AddressWatch;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.Transport;
@@ -83,6 +87,7 @@ public final class PeerNode implements PeerAccess {
     private final SeedClient seeds;
     private final StandInTracker standIn;
     private final DiskWriter disk;
+    private final FileService files;
     private final ActionExecutor actionExecutor;
     private final EventWaits waits;
     private final CoreLoop loop;
@@ -111,6 +116,7 @@ public final class PeerNode implements PeerAccess {
             Context context,
             ShellLimits limits,
             OpenDirectory openDirectory,
+            Path directory,
             SeedOptions seedOptions) {
         this.facilities = facilities;
         this.context = context;
@@ -147,8 +153,22 @@ public final class PeerNode implements PeerAccess {
                 facilities.wayOut());
         this.standIn = new StandInTracker(
                 facilities.vertx(), transport, openDirectory.spec().announcedId(), openDirectory.key());
+        this.files = new FileService(
+                context,
+                directory,
+                openDirectory.spec(),
+                new FileService.Wiring(facilities.workers().files(), this::askIndex, this::receive, this::workThrew));
         this.actionExecutor = new ActionExecutor(
-                facilities, transport, signalling, seeds, standIn, disk, this::post, this::handle, this::workThrew);
+                facilities,
+                transport,
+                signalling,
+                seeds,
+                standIn,
+                disk,
+                files,
+                this::post,
+                this::handle,
+                this::workThrew);
         this.waits = new EventWaits(openDirectory.spec().blockIntervalMillis());
         this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
@@ -225,6 +245,13 @@ public final class PeerNode implements PeerAccess {
             }
         });
         return verdict.future();
+    }
+
+    @Override
+    public Future<FileReply> files(FileRequest request) {
+        Promise<FileReply> reply = promise();
+        context.runOnContext(here -> files.ask(request, reply));
+        return reply.future();
     }
 
     @Override
@@ -345,7 +372,9 @@ public final class PeerNode implements PeerAccess {
                 seeds.close();
                 unmapPort();
                 standIn.close();
+                Future<Void> idle = closeFiles();
                 disk.kill()
+                        .eventually(() -> idle)
                         .transform(closed -> unlock())
                         .onComplete(ended -> context.runOnContext(now -> finish(ended)));
             }
@@ -397,6 +426,8 @@ public final class PeerNode implements PeerAccess {
             LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         }
         disk.follow(core.view().head().block());
+        files.configure(options.files());
+        files.follow(core.view().head().block());
         facilities.vertx().setPeriodic(INDEX_RETRY_MILLIS, this::retryIndex);
         facilities.vertx().setPeriodic(NatWarning.CHECK_MILLIS, this::warnOfNat);
         addressWatch.start();
@@ -469,6 +500,7 @@ public final class PeerNode implements PeerAccess {
             storageFailure = null;
         } else if (fact instanceof Fact.TipChanged changed) {
             disk.follow(changed.block());
+            files.follow(changed.block());
         } else if (fact instanceof VotingFact.TwinHeard) {
             LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         } else if (fact instanceof VotingFact.HistoryMissing history && history.isMissing()) {
@@ -525,7 +557,7 @@ public final class PeerNode implements PeerAccess {
         collector.stop();
         signerRecorder.ifPresent(SignerRecorder::cancel);
         signalling.close();
-        Future<?> withdrawn = Future.join(seeds.close(), unmapPort());
+        Future<?> withdrawn = Future.join(seeds.close(), unmapPort(), closeFiles());
         standIn.close()
                 .transform(closed -> transport.shutdown())
                 .transform(down -> Future.join(actionExecutor.unanswered())
@@ -535,6 +567,10 @@ public final class PeerNode implements PeerAccess {
                 .transform(done -> disk.close())
                 .transform(written -> unlock().transform(unlocked -> firstFailure(written, unlocked)))
                 .onComplete(ended -> context.runOnContext(here -> finish(ended)));
+    }
+
+    private Future<Void> closeFiles() {
+        return files.close(new PeerStopped("the peer has stopped"));
     }
 
     private Future<Void> unlock() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.TrackerService;
+import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.peer.shell.seed.SeedOptions;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
@@ -35,6 +36,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * @param production how the peer takes part in making blocks
  * @param nodeKey the key that identifies the peer, if the directory has it encrypted
  * @param nat hole punching and port mapping
+ * @param files how much of the disk files may take
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record PeerOptions(
@@ -55,7 +57,8 @@ public record PeerOptions(
         Limits limits,
         ShellLimits shellLimits,
         Optional<KeyPair> nodeKey,
-        NatOptions nat) {
+        NatOptions nat,
+        FileSettings files) {
     /** From the jar's manifest; classes run without a jar have no version. */
     private static final String AGENT = Optional.ofNullable(
                     PeerOptions.class.getPackage().getImplementationVersion())
@@ -68,6 +71,48 @@ public record PeerOptions(
         trackers = List.copyOf(trackers);
         doors = List.copyOf(doors);
         records = List.copyOf(records);
+    }
+
+    /** With the standard {@link FileSettings}. */
+    public PeerOptions(
+            Path folder,
+            Optional<NetworkSpec> spec,
+            Optional<Capsule> capsule,
+            String host,
+            int port,
+            boolean isListening,
+            List<Endpoint> advertised,
+            List<String> trackers,
+            SeedOptions seeds,
+            List<Door> doors,
+            List<PeerRecord> records,
+            TrackerService trackerService,
+            Production production,
+            String agent,
+            Limits limits,
+            ShellLimits shellLimits,
+            Optional<KeyPair> nodeKey,
+            NatOptions nat) {
+        this(
+                folder,
+                spec,
+                capsule,
+                host,
+                port,
+                isListening,
+                advertised,
+                trackers,
+                seeds,
+                doors,
+                records,
+                trackerService,
+                production,
+                agent,
+                limits,
+                shellLimits,
+                nodeKey,
+                nat,
+                FileSettings.STANDARD);
     }
 
     /** With the standard {@link NatOptions}. */
@@ -277,6 +322,11 @@ public record PeerOptions(
         return with(to -> to.nat = others);
     }
 
+    /** How much of the disk files may take. */
+    public PeerOptions storing(FileSettings others) {
+        return with(to -> to.files = others);
+    }
+
     public PeerOptions within(Limits others) {
         return with(to -> to.limits = others);
     }
@@ -306,7 +356,8 @@ public record PeerOptions(
                 to.limits,
                 to.shellLimits,
                 to.nodeKey,
-                to.nat);
+                to.nat,
+                to.files);
     }
 
     /** The components by name; each starts with the value of this record. */
@@ -329,5 +380,6 @@ public record PeerOptions(
         private ShellLimits shellLimits = PeerOptions.this.shellLimits;
         private Optional<KeyPair> nodeKey = PeerOptions.this.nodeKey;
         private NatOptions nat = PeerOptions.this.nat;
+        private FileSettings files = PeerOptions.this.files;
     }
 }

@@ -161,6 +161,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                     context,
                     options.shellLimits(),
                     openDirectory,
+                    options.directory(),
                     options.seeds()
                             .withDhtNodes(doors().stream().map(Door::endpoint).toList()));
             node = created;

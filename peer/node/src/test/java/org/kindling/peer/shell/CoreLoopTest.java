@@ -73,6 +73,12 @@ final class CoreLoopTest {
     /** An executor that does nothing, and whose disk throws. */
     private static final class BrokenWorld implements Action.Cases {
         @Override
+        public void useFiles(Action.UseFiles action) {}
+
+        @Override
+        public void answerFiles(Action.AnswerFiles action) {}
+
+        @Override
         public void persist(Action.Persist action) {
             throw new IllegalStateException("the disk is a figment");
         }

@@ -29,6 +29,7 @@ import org.kindling.protocol.crypto.SignatureRule;
  */
 public final class Workers implements AutoCloseable {
     private static final int DISK_THREADS_MAX = 16;
+    private static final int FILE_THREADS = 4;
     private static final long IDLE_SECONDS = 30;
 
     private final ExecutorService urgent;
@@ -36,12 +37,14 @@ public final class Workers implements AutoCloseable {
     private final ExecutorService miner;
     private final ElasticPool disks;
     private final ExecutorService background;
+    private final ExecutorService files;
 
     private Workers(int cores) {
         urgent = pool("kindling-worker", cores, Thread.NORM_PRIORITY);
         miner = pool("kindling-miner", 1, Thread.MIN_PRIORITY);
         disks = new ElasticPool(DISK_THREADS_MAX, named("kindling-disk", Thread.NORM_PRIORITY));
         background = pool("kindling-background", 1, Thread.MIN_PRIORITY);
+        files = pool("kindling-files", FILE_THREADS, Thread.MIN_PRIORITY);
     }
 
     /** One thread for each core this process may use. */
@@ -116,6 +119,11 @@ public final class Workers implements AutoCloseable {
         return disks;
     }
 
+    /** For the contents of files, which must not hold up the ledger's disk operations. */
+    public Executor files() {
+        return files;
+    }
+
     /** For work that is not urgent; runs one task at a time. */
     public Executor background() {
         return background;
@@ -128,5 +136,6 @@ public final class Workers implements AutoCloseable {
         miner.shutdown();
         disks.shutdown();
         background.shutdown();
+        files.shutdown();
     }
 }

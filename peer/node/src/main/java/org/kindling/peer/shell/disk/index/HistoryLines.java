@@ -10,6 +10,9 @@ import java.util.function.BiConsumer;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.protocol.crypto.Domain;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.internal.Payloads;
@@ -30,6 +33,10 @@ import org.kindling.protocol.ledger.Transaction;
  * validator's own address is full of rewards; unstaked amounts are easy to find among the few lines of the bond.
  */
 public final class HistoryLines {
+    /** Each record of files has a line at this address, which no key has. */
+    public static final Address FILES =
+            new Address(Hash.tagged(Domain.FILE).bytes().slice(0, Address.SIZE));
+
     /** One line in the history of one address. */
     record Line(Address address, HistoryLine entry) {}
 
@@ -125,7 +132,7 @@ public final class HistoryLines {
 
         @Override
         public Map<Address, Flow> inscription(Payload.Inscription inscription) {
-            return flows;
+            return inscription.content().startsWith(FileRecord.PREFIX) ? concern(FILES) : flows;
         }
 
         @Override

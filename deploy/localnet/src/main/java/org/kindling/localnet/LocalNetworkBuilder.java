@@ -17,6 +17,7 @@ import org.kindling.localnet.spec.MemberNetwork;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.boundary.Limits;
+import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
@@ -40,6 +41,7 @@ public final class LocalNetworkBuilder {
     private boolean hasTracker = true;
     private boolean isProcesses;
     private Optional<Limits> limits = Optional.empty();
+    private FileSettings files = FileSettings.STANDARD;
     private String host = "127.0.0.1";
     private OptionalInt firstAtHome = OptionalInt.empty();
     private Optional<Facilities> sharedFacilities = Optional.empty();
@@ -54,6 +56,7 @@ public final class LocalNetworkBuilder {
             boolean hasTracker,
             boolean isProcesses,
             Limits limits,
+            FileSettings files,
             String host,
             OptionalInt firstAtHome,
             Optional<Facilities> sharedFacilities,
@@ -138,6 +141,12 @@ public final class LocalNetworkBuilder {
         return this;
     }
 
+    /** How much of the disk each peer gives to files; by default none in an open network. */
+    public LocalNetworkBuilder files(FileSettings ofEachPeer) {
+        files = ofEachPeer;
+        return this;
+    }
+
     /** The address at which peers in this JVM accept links; loopback by default. APIs are always on loopback. */
     public LocalNetworkBuilder host(String address) {
         host = address;
@@ -207,6 +216,7 @@ public final class LocalNetworkBuilder {
                 hasTracker,
                 isProcesses,
                 limits.orElseGet(() -> MachineShare.limits(peers)),
+                files,
                 host,
                 firstAtHome,
                 sharedFacilities,

@@ -32,6 +32,7 @@ import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.NatOptions;
 import org.kindling.peer.shell.PeerOptions;
@@ -181,6 +182,7 @@ public final class LocalPeer {
     private PeerOptions options(Optional<Capsule> invitation, List<String> trackerUrls) {
         PeerOptions options = PeerOptions.in(directory())
                 .within(plan.limits())
+                .storing(plan.files())
                 .listeningOn(plan.host(), 0)
                 .asking(trackerUrls);
         options = isFounder() || isAtHome() || invitation.isEmpty() ? options.of(plan.spec()) : options;
@@ -213,6 +215,12 @@ public final class LocalPeer {
                 plan.directory().toString()));
         if (isMiner()) {
             arguments.add("--mine");
+        }
+        FileSettings files = plan.files();
+        files.quotaBytes().ifPresent(bytes -> arguments.add("--file-quota=" + bytes));
+        files.shareBytes().ifPresent(bytes -> arguments.add("--file-share=" + bytes));
+        if (files.reserveBytes() != FileSettings.STANDARD.reserveBytes()) {
+            arguments.add("--file-reserve=" + files.reserveBytes());
         }
         keyFile.ifPresent(file -> arguments.addAll(List.of("--validator", file.toString())));
         trackerUrls.forEach(url -> arguments.addAll(List.of("--tracker", url)));

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.file.StorageOption;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.lifecycle.Service;
@@ -36,6 +37,7 @@ import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.MinedNetwork;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
@@ -89,6 +91,9 @@ public final class UpCommand implements Runnable {
     @Mixin
     private SlotOption slot;
 
+    @Mixin
+    private StorageOption storage;
+
     @Option(names = "--processes", description = "Run each peer in its own process.")
     private boolean isProcesses;
 
@@ -115,6 +120,7 @@ public final class UpCommand implements Runnable {
                             + "' is already running; choose another directory, or stop it first: kindling stop --data "
                             + ShellWord.of(data));
         }
+        FileSettings files = storage.settings();
         NetworkSpec network = network();
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
@@ -126,7 +132,7 @@ public final class UpCommand implements Runnable {
                 stopper.stop();
             });
             try (lock) {
-                run(network, stopper);
+                run(network, files, stopper);
             } finally {
                 watch.stop();
             }
@@ -150,7 +156,7 @@ public final class UpCommand implements Runnable {
                 .toList();
     }
 
-    private void run(NetworkSpec network, Stopper stopper) {
+    private void run(NetworkSpec network, FileSettings files, Stopper stopper) {
         Printer printer = new Printer(spec);
         List<ValidatorKey> keys = new ArrayList<>();
         try (LocalNetwork up = LocalNetwork.builder(data)
@@ -158,6 +164,7 @@ public final class UpCommand implements Runnable {
                 .peers(peers)
                 .tracker(!isTrackerless)
                 .processes(isProcesses)
+                .files(files)
                 .keyReader(file -> {
                     keys.add(ValidatorKey.open(file));
                     return keys.get(keys.size() - 1).key();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.kindling.cli.file.StorageOption;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
@@ -60,6 +61,7 @@ public final class PeerRun {
             Optional<String> publicListen,
             Optional<String> publicUrl,
             HttpsOption https,
+            StorageOption storage,
             boolean isJson,
             boolean isOnlySetUp) {}
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.file.StorageOption;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
@@ -114,6 +115,9 @@ public final class PeerService {
     @Mixin
     private PublicOption wallets;
 
+    @Mixin
+    private StorageOption storage;
+
     private boolean servesWallets = true;
 
     void apply(PeerRun.Network chosen, PeerRun.Choices choices) {
@@ -129,6 +133,7 @@ public final class PeerService {
         }
         advertise = choices.advertised().isEmpty() ? advertise : choices.advertised();
         seeds.apply(choices);
+        storage.apply(choices.storage());
         wallets.apply(choices.publicListen(), choices.publicUrl(), choices.https());
         servesWallets = !choices.isOnlySetUp();
     }
@@ -263,7 +268,10 @@ public final class PeerService {
     }
 
     PeerOptions optionsWithoutNetwork(Path directory) {
-        PeerOptions options = PeerOptions.in(directory).seeking(seeds.seeds()).serving(service());
+        PeerOptions options = PeerOptions.in(directory)
+                .seeking(seeds.seeds())
+                .serving(service())
+                .storing(storage.settings());
         if (trackers != null) {
             options = options.asking(
                     trackers.stream().map(PeerService::trackerUrl).toList());

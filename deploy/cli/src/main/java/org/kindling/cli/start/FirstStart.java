@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.file.StorageOption;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.HttpsOption;
@@ -23,6 +24,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.Fault;
 import picocli.CommandLine.Mixin;
@@ -83,6 +85,9 @@ final class FirstStart {
             description = "URL under which phones reach that address (default: from the address).")
     private @Nullable String publicUrl;
 
+    @Mixin
+    private StorageOption storage;
+
     @Option(
             names = "--then-stop",
             description = "End once the peer is a member and its options are stored, so that a service can run it.")
@@ -97,6 +102,7 @@ final class FirstStart {
     /** Rejects wrong options before anything is created. */
     void check() {
         https.check();
+        FileSettings unused = storage.settings();
     }
 
     Path directory() {
@@ -149,6 +155,7 @@ final class FirstStart {
                 Optional.ofNullable(publicListen),
                 Optional.ofNullable(publicUrl),
                 https,
+                storage,
                 isJson,
                 isOnlySetUp);
         PeerRun.first(network, choices, command, work);

@@ -42,6 +42,7 @@ public final class FileHandler {
     private final Reads reads;
     private final Uploads uploads;
     private final Downloads downloads;
+    private final UploadLimit uploadLimit = new UploadLimit();
     private final PieceServer server;
     private final Audits audits;
     private final Scrub scrub;
@@ -77,7 +78,7 @@ public final class FileHandler {
         uploads = new Uploads(shelf, room, disk, out);
         downloads = new Downloads(shelf, room, partners, reads, disk, setup.random());
         server = new PieceServer(
-                shelf, partners, announcer, NodeId.of(setup.key().publicKey()));
+                shelf, partners, announcer, uploadLimit, NodeId.of(setup.key().publicKey()));
         audits = new Audits(shelf, partners, setup.random(), nowMillis);
         scrub = new Scrub(shelf, setup.random());
     }
@@ -162,6 +163,7 @@ public final class FileHandler {
         reads.wake(nowMillis);
         downloads.wake(nowMillis);
         spreadChanges();
+        uploadLimit.wake(nowMillis);
         audits.wake(hasMembers || room.quotaBytes() > 0, nowMillis);
         scrub.wake(nowMillis);
         announcer.wake(nowMillis);
@@ -177,6 +179,7 @@ public final class FileHandler {
                         isReviewDue ? reviewedMillis + REVIEW_MILLIS : Long.MAX_VALUE,
                         reads.nextDeadlineMillis(millis),
                         downloads.nextDeadlineMillis(),
+                        uploadLimit.nextDeadlineMillis(millis),
                         audits.nextDeadlineMillis(),
                         scrub.nextDeadlineMillis(),
                         announcer.nextDeadlineMillis())
@@ -248,6 +251,7 @@ public final class FileHandler {
         @Override
         public void configured(FileEvent.Configured event) {
             room.configure(event.settings());
+            uploadLimit.configure(event.settings().uploadBytesPerSecond(), nowMillis);
         }
 
         @Override

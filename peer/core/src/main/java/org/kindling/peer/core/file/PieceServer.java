@@ -28,6 +28,7 @@ final class PieceServer {
     private final Shelf shelf;
     private final Partners partners;
     private final Announcer announcer;
+    private final UploadLimit limit;
     private final NodeId self;
     private final Map<Partner, Load> loads = new HashMap<>();
 
@@ -45,12 +46,18 @@ final class PieceServer {
         Load(int number) {
             this.number = number;
         }
+
+        void ended(int requestedBytes) {
+            requests--;
+            bytes -= requestedBytes;
+        }
     }
 
-    PieceServer(Shelf shelf, Partners partners, Announcer announcer, NodeId self) {
+    PieceServer(Shelf shelf, Partners partners, Announcer announcer, UploadLimit limit, NodeId self) {
         this.shelf = shelf;
         this.partners = partners;
         this.announcer = announcer;
+        this.limit = limit;
         this.self = self;
     }
 
@@ -77,30 +84,43 @@ final class PieceServer {
         }
         Holding holding = listed.orElseThrow();
         int bytes = holding.content.length(slice);
-        if (load.requests >= REQUESTS_MAX || load.bytes > RequestWindow.BYTES_MAX) {
+        if (load.requests >= REQUESTS_MAX
+                || load.bytes > RequestWindow.BYTES_MAX
+                || (load.bytes > 0 && limit.isFull())) {
             refuse(from, get, Reason.BUSY);
         } else if (!get.isInsisting() && !give(holding, slice.piece(), load.number)) {
             refuse(from, get, Reason.GIVEN);
         } else {
             load.requests++;
             load.bytes += bytes;
-            shelf.read(holding, bytes, store -> store.read(holding.content, slice), result -> {
-                load.requests--;
-                load.bytes -= bytes;
-                if (result.isPresent() && holding.isListed() && partners.isWelcome(from)) {
-                    sentBytes += bytes;
-                    partners.send(
-                            from.link(),
-                            new FileStep.Data(
-                                    holding.id,
-                                    slice,
-                                    result.get().path(),
-                                    result.get().bytes()));
-                } else if (!from.isLost) {
-                    refuse(from, get, Reason.LACKING);
-                }
-            });
+            limit.add(from, bytes, () -> serve(from, load, holding, get));
         }
+    }
+
+    private void serve(Partner from, Load load, Holding holding, FileStep.Get get) {
+        Slice slice = get.slice();
+        int bytes = holding.content.length(slice);
+        if (!holding.offers(slice.piece())) {
+            // It was given up while the request waited.
+            load.ended(bytes);
+            refuse(from, get, Reason.LACKING);
+            return;
+        }
+        shelf.read(holding, bytes, store -> store.read(holding.content, slice), result -> {
+            load.ended(bytes);
+            if (result.isPresent() && holding.isListed() && partners.isWelcome(from)) {
+                sentBytes += bytes;
+                partners.send(
+                        from.link(),
+                        new FileStep.Data(
+                                holding.id,
+                                slice,
+                                result.get().path(),
+                                result.get().bytes()));
+            } else if (!from.isLost) {
+                refuse(from, get, Reason.LACKING);
+            }
+        });
     }
 
     void challenged(Partner from, FileStep.Challenge challenge) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {Outbox, addressOf, isOpen, payloads, schedules, signed, transactionOf} from 'kindling-client';
+import {Outbox, addressOf, isBeingCancelled, isOpen, payloads, schedules, signed, transactionOf} from 'kindling-client';
 import {key, seeded, seeds, textOf} from '../support/ledger.js';
 import {Network} from '../support/network.js';
 
@@ -119,6 +119,33 @@ test('a payment whose funds dues have taken is reported and cancelled, and later
   assert.deepEqual(
     phone.read().map(({state, code, isVoid}) => [state, code, isVoid]),
     [['refused', 'balance-too-low', true]]
+  );
+});
+
+test('a payment that a peer keeps without funds is cancelled, so that no deposit makes it', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  const isLarge = body => body.transfer?.reference === 'large';
+  phone.outbox.add({transfer: {payments: [{to: SHOP, amount: 10 ** 15}], reference: 'large'}});
+  await phone.outbox.flush();
+
+  network.faultOfBody = body => isLarge(body) && 'balance-too-low';
+  network.faultOf = url => (url.pathname === '/v1/txs' ? 'swallows' : 'holds');
+  network.pass(11_000);
+  await phone.outbox.flush();
+  assert.deepEqual(phone.read().map(isBeingCancelled), [true]);
+  network.faultOf = () => undefined;
+  await settle(network, phone);
+  network.faultOfBody = () => undefined;
+  await settle(network, phone);
+
+  assert.deepEqual(
+    network.ledger.final.map(({body}) => Boolean(body.notarisation)),
+    [true]
+  );
+  assert.deepEqual(
+    phone.read().map(entry => [entry.state, entry.isVoid, isBeingCancelled(entry)]),
+    [['refused', true, false]]
   );
 });
 

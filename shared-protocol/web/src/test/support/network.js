@@ -5,7 +5,7 @@ import {Ledger} from './ledger.js';
 /** @typedef {Record<string, any>} Message */
 /**
  * @typedef {'down' | 'lost-answer' | 'false-refusal' | 'swallows' | 'withholds' | 'lags' | 'forges' | 'garbage'
- *     | 'no-history' | 'private'} Fault
+ *     | 'no-history' | 'private' | 'holds'} Fault
  *     after `lost-answer` and `false-refusal`, a submitted transaction can take effect at any later time
  */
 
@@ -73,6 +73,7 @@ export class Network {
   /** @type {(url: URL, options: RequestInit, fault?: Fault) => Response} */
   #answer({pathname, searchParams: query}, {body}, fault) {
     if (pathname === '/v1/txs') return fault === 'swallows' ? Response.json({}) : this.#submit(String(body));
+    if (pathname.startsWith('/v1/txs/')) return Response.json(fault === 'holds' ? {obstacle: 'balance-too-low'} : {});
     if (pathname === '/v1/proof') return this.#proof(query, fault);
     const ids = fault === 'withholds' ? [] : this.ledger.final.map(({id}) => ({id}));
     if (pathname === '/v1/events/final') return this.#stream(fault === 'forges' ? '0' : query.get('after'));

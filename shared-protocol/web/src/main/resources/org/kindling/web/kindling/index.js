@@ -34,7 +34,7 @@ export {
   withApproval,
   withApprovalAsync
 } from './messages.js';
-export {Outbox, isOpen, transactionOf} from './outbox.js';
+export {Outbox, isBeingCancelled, isOpen, transactionOf} from './outbox.js';
 export * as payloads from './payloads.js';
 export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
 export {isUnanswered, listRequests, requestId, termsOf} from './requests.js';

@@ -114,17 +114,22 @@ const newEntry = (sender, transaction) => ({
   state: 'waiting'
 });
 
+/** Whether a peer has accepted it, and the next deposit could still make it take effect. @param {Entry} entry */
+export const isBeingCancelled = entry =>
+  entry.state === 'refused' && !entry.isVoid && Boolean(entry.sentMillis) && entry.code === 'balance-too-low';
+
 /**
- * Whether a peer has accepted an entry and then refused it, while a later one of the account waits behind its nonce.
+ * Whether a peer has accepted an entry and then refused it, while it may still take effect or a later one of the
+ * account waits behind its nonce.
  * @type {(entry: Entry, index: number, entries: Entry[]) => boolean}
  */
-function leavesGap(entry, index, entries) {
+function needsFiller(entry, index, entries) {
   if (entry.state !== 'refused' || entry.isVoid || !entry.sentMillis) return false;
   if (transactionOf(entry).body.notarisation && entry.isHidden) return false;
   const others = entries.filter((other, at) => at !== index && other.sender === entry.sender);
   const signed = others.filter(other => other.id && isOpen(other)).map(nonceOf);
   return (
-    signed.some(nonce => nonce > nonceOf(entry)) &&
+    (isBeingCancelled(entry) || signed.some(nonce => nonce > nonceOf(entry))) &&
     !signed.includes(nonceOf(entry)) &&
     !others.some(other => other.sharedNonce === nonceOf(entry))
   );
@@ -217,8 +222,8 @@ export class Outbox {
   async flush(onFinal) {
     /** A peer that cannot or will not answer about one entry takes the others. @type {unknown} */
     let postponed;
-    if (this.#store.read().some(leavesGap)) {
-      await this.#change(entries => [...entries, ...entries.filter(leavesGap).map(filler)]);
+    if (this.#store.read().some(needsFiller)) {
+      await this.#change(entries => [...entries, ...entries.filter(needsFiller).map(filler)]);
     }
     for (const {ticket} of this.#store.read()) {
       try {
@@ -372,6 +377,7 @@ export class Outbox {
     let refusal;
     try {
       await this.#client.submit(transactionOf(entry));
+      if (isUncovered && entry.sentMillis) refusal = await this.#lackOfFunds(entry);
     } catch (error) {
       if (!isRefusal(error) || !(error instanceof KindlingError) || error.status === 403) throw error;
       if (NOT_YET.includes(error.code) && !entry.sentMillis) return;
@@ -385,6 +391,16 @@ export class Outbox {
       const isAccepted = !refusal || (now.sentMillis && !isOvertaken);
       return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', ...refusal};
     });
+  }
+
+  /**
+   * A peer keeps an accepted payment that has lost its funds until a later block, which a resting network lacks.
+   * @param {Entry} entry
+   */
+  async #lackOfFunds({id}) {
+    /** @type {{obstacle?: string, delay?: string} | undefined} */
+    const status = await this.#client.ask(peer => peer.json(`/v1/txs/${id}`)).catch(() => undefined);
+    return status?.obstacle === 'balance-too-low' ? {code: status.obstacle, reason: String(status.delay)} : undefined;
   }
 
   #leavePeer() {

@@ -1,5 +1,5 @@
 // The balance and the history.
-import {decode, fromBase64, fromHex, isOpen, termsOf, transactionOf} from '../kindling/index.js';
+import {decode, fromBase64, fromHex, isBeingCancelled, isOpen, termsOf, transactionOf} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
 import {button, confirmation, fill, h, open, p} from './dom.js';
@@ -45,6 +45,7 @@ function line(wallet, body, ...rest) {
 function progress({failure, validators, client, stored}, entry) {
   const {ticket, state, code, sentMillis = Date.now()} = entry;
   if (state === 'unproven') return t(code === 'no-access' ? 'unseen' : 'unproven');
+  if (isBeingCancelled(entry)) return t('beingCancelled');
   if (state === 'refused' || state === 'expired') {
     return `${t(state === 'refused' ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
   }
@@ -67,7 +68,7 @@ function outboxLine(wallet, entry) {
     wallet,
     {...transactionOf(entry).body, sender: fromHex(entry.sender)},
     p(progress(wallet, entry), isOpen(entry) ? 'quiet' : 'bad'),
-    (!isOpen(entry) || canCancel) &&
+    (!(isOpen(entry) || isBeingCancelled(entry)) || canCancel) &&
       confirmation(t(isOpen(entry) ? 'cancel' : 'dismiss'), () => wallet.outbox.hide(entry.ticket), '')
   );
 }

@@ -26,13 +26,19 @@ export function receiveScreen(wallet) {
   const onChange = () => {
     // A payment of yesterday that is only loaded now must not pass for the one that is awaited.
     const payments = wallet.history
-      .filter(line => !asked.earlier.has(line.id) && line.timeMillis > asked.timeMillis - CLOCK_ERROR_MILLIS)
+      .filter(line => !asked.earlier.has(line.id) && line.timeMillis > asked.timeMillis)
       .map(line => deed(wallet, decode('Body', fromBase64(line.body))))
       .filter(({units = 0}) => units > 0);
     if (JSON.stringify(payments) === shown) return;
     shown = JSON.stringify(payments);
     fill(arrivals, ...payments.map(card));
     scrollTo(0, 0);
+  };
+  /** Whatever follows the latest final block is new, also if this clock is ahead. @param {typeof asked} shownNow */
+  const followLedgerTime = async shownNow => {
+    const proven = await wallet.client.prove([]).catch(() => undefined);
+    shownNow.timeMillis = Math.min(shownNow.timeMillis, proven?.timeMillis ?? Infinity);
+    onChange();
   };
   const draw = () => {
     const units = amount.value.trim() ? wallet.parseAmount(amount.value) : 0;
@@ -43,8 +49,10 @@ export function receiveScreen(wallet) {
       ...(units && {units: `${units}`}),
       ...(text && {for: text})
     });
-    asked = {units, text, timeMillis: Date.now(), earlier: new Set(wallet.history.map(line => line.id))};
+    const earlier = new Set(wallet.history.map(line => line.id));
+    asked = {units, text, timeMillis: Date.now() - CLOCK_ERROR_MILLIS, earlier};
     onChange();
+    void followLedgerTime(asked);
     const label = units ? t('requestFor', {amount: wallet.amount(units)}) : t('requestAny');
     fill(request, shared(`${page()}#${fields}`, label));
     scrollTo(0, 0);

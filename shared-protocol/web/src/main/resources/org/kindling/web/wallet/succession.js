@@ -104,7 +104,8 @@ export function handOverScreen(wallet) {
     const member = next.read();
     const key = await presentKey(wallet, member);
     const {signers, recoveryMillis} = await keysOf(wallet.client, account);
-    const keys = [...new Set([...signers.keys.map(hex).filter(each => each !== own), key])];
+    // The successor must not sign twice, with its first key and with the one that has replaced it.
+    const keys = [...new Set([...signers.keys.map(hex).filter(each => each !== own && each !== member.key), key])];
     demand(keys.length >= signers.needed, t('signsAlready', {name: nameOf(wallet, member)}));
     // A role belongs to the first key, which may have been replaced because it was stolen.
     const lacksRole = key === member.key && !isAdmin(wallet, key);
@@ -120,6 +121,7 @@ export function handOverScreen(wallet) {
       if (signers.needed === 1) restart(progressScreen(wallet, name, key));
     };
     const signing = names(wallet, keys.map(holder));
+    const hasForeignKey = keys.some(each => !people(wallet).some(person => person.key === holder(each)));
     open(
       reviewScreen(wallet, {
         account,
@@ -130,6 +132,7 @@ export function handOverScreen(wallet) {
         ],
         notes: [
           p(t('handOverWarning'), 'bad'),
+          hasForeignKey && p(t('foreignSigner'), 'bad'),
           lacksRole && !isPromoted && p(t('promoteLater')),
           isPromoted && signers.needed > 1 && p(t('promotedAtOnce', {name}))
         ],

@@ -100,6 +100,7 @@ export default {
   waitsForComputers: 'Wartet, bis genug Computer des Vereins laufen',
   waiting: 'Wartet',
   refused: 'Abgelehnt.',
+  beingCancelled: 'Das Guthaben reicht nicht mehr. Die Zahlung wird storniert: Zahle noch nicht auf anderem Weg.',
   notMade: 'Nicht ausgeführt.',
   unproven: 'Nicht bestätigt. Sieh auf dein Guthaben, bevor du es wiederholst.',
   unseen:
@@ -549,6 +550,7 @@ export default {
     'Der nächste Kassenwart braucht nur die eigene Wallet: Die Kasse erscheint dort von selbst. Es fließt kein ' +
     'Geld, und ihr behaltet eure eigenen Konten.',
   successor: 'Nächster Kassenwart',
+  foreignSigner: 'Es unterschreibt auch ein Schlüssel, den kein Mitglied aktuell nutzt. Prüfe, wer ihn hat.',
   handOverWarning: 'Danach unterschreibt diese Wallet nicht mehr für die Kasse.',
   promoteLater: 'Um einzuladen, muss der nächste Kassenwart unter „Mitglieder“ auch Admin werden.',
   promotedAtOnce: '{name} wird sofort Admin, bekommt die Kasse aber erst, wenn die anderen unterschrieben haben.',

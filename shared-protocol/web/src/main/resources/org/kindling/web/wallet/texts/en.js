@@ -94,6 +94,7 @@ export default {
   waitsForComputers: 'Waits until enough of the club’s computers are on',
   waiting: 'Waiting',
   refused: 'Refused.',
+  beingCancelled: 'Your balance became too low. This is being cancelled: do not pay in another way yet.',
   notMade: 'Not made.',
   unproven: 'Not confirmed. Look at your balance before you repeat it.',
   unseen: 'This wallet no longer signs for the account, and cannot see whether this was made. Ask the new signer.',
@@ -527,6 +528,7 @@ export default {
     'The next treasurer needs only their own wallet: the treasury appears there by itself. No money moves, and both ' +
     'of you keep your own accounts.',
   successor: 'Next treasurer',
+  foreignSigner: 'A key that is no member’s present key signs too. Check who holds it.',
   handOverWarning: 'Afterwards this wallet no longer signs for the treasury.',
   promoteLater: 'To invite members, the next treasurer must also be made an administrator, under “Members”.',
   promotedAtOnce: '{name} becomes an administrator at once, but gets the treasury only when the others have signed.',

@@ -98,6 +98,7 @@ export default {
   waitsForComputers: 'Espera a que haya suficientes ordenadores del club encendidos',
   waiting: 'En espera',
   refused: 'Rechazado.',
+  beingCancelled: 'El saldo ya no alcanza. Se está anulando: no pagues aún de otra forma.',
   notMade: 'No realizado.',
   unproven: 'Sin confirmar. Mira tu saldo antes de repetirlo.',
   unseen: 'Este monedero ya no firma por la cuenta y no puede ver si esto se realizó. Pregunta a quien firma ahora.',
@@ -535,6 +536,7 @@ export default {
     'El próximo tesorero solo necesita su monedero: la caja aparece allí sola. No se mueve dinero, y cada uno ' +
     'conserva su cuenta.',
   successor: 'Próximo tesorero',
+  foreignSigner: 'También firma una clave que no es la actual de ningún miembro. Comprueba quién la tiene.',
   handOverWarning: 'Después, este monedero ya no firma por la caja.',
   promoteLater: 'Para invitar, el próximo tesorero debe ser nombrado también admin, en «Miembros».',
   promotedAtOnce: '{name} pasa a ser admin de inmediato, pero solo recibe la caja cuando los demás hayan firmado.',

@@ -100,6 +100,7 @@ export default {
   waitsForComputers: 'Attend qu’assez d’ordinateurs du club soient allumés',
   waiting: 'En attente',
   refused: 'Refusé.',
+  beingCancelled: 'Le solde ne suffit plus. Annulation en cours : ne payez pas encore autrement.',
   notMade: 'Non effectué.',
   unproven: 'Non confirmé. Regardez votre solde avant de recommencer.',
   unseen:
@@ -546,6 +547,7 @@ export default {
     'Le prochain trésorier n’a besoin que de son portefeuille : la caisse y apparaît seule. Aucun argent ne bouge, ' +
     'et chacun garde son compte.',
   successor: 'Prochain trésorier',
+  foreignSigner: 'Une clé qui n’est la clé actuelle d’aucun membre signe aussi. Vérifiez qui la détient.',
   handOverWarning: 'Ensuite, ce portefeuille ne signe plus pour la caisse.',
   promoteLater: 'Pour inviter, le prochain trésorier doit aussi être nommé admin, sous « Membres ».',
   promotedAtOnce: '{name} devient admin tout de suite, mais ne reçoit la caisse que lorsque les autres ont signé.',

@@ -1,5 +1,6 @@
 package org.kindling.peer.core.chain.state;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,8 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** What the blocks of a network say about its books, and what a fork inherits of them. */
 public final class ForkBooks {
-    private final Map<Address, Request> requests = new TreeMap<>();
+    /** In the order of the ledger, by which later dues replace earlier ones. */
+    private final Map<Address, Request> requests = new LinkedHashMap<>();
 
     /** Entries that a fork gets as they are. */
     private final Set<Address> carried = new TreeSet<>(List.of(EntryKind.ANY_LIMIT.at(), EntryKind.REQUESTS.at()));

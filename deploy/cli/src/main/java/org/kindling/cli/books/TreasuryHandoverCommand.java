@@ -177,6 +177,14 @@ final class TreasuryHandoverCommand implements Runnable {
         plan.signers()
                 .ifPresent(signers -> printer.message(
                         "to do: the treasury belongs to " + club.describe(signers) + ", and no longer to this wallet"));
+        plan.signers().stream()
+                .flatMap(signers -> signers.keys().stream())
+                .filter(key -> club.people().stream()
+                        .noneMatch(person -> club.signers(person.key()).keys().contains(key)))
+                .filter(key -> !club.isTreasury(key))
+                .forEach(key -> printer.message("warning: " + club.signerNames(List.of(key))
+                        + " signs too, and is no member's present key; if " + name + " has it, that is two signatures"
+                        + " in one hand: choose the signers with 'kindling treasury signers' first"));
         plan.demotion()
                 .ifPresent(role -> printer.message(
                         "to do: this wallet stops being an administrator, which ends its unused invitations"));

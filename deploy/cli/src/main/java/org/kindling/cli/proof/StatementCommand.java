@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
+import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.json.Answer;
 import org.kindling.cli.option.AccountArgument;
@@ -259,6 +260,10 @@ public final class StatementCommand implements Runnable {
 
     private Hash fingerprint() {
         NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
+        if (peer.read(PeerRoutes.FINALITY).summary().state() == FinalitySummary.State.OFF) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED, "a network without validators has no proofs; leave out --with-proof");
+        }
         return network.fingerprint()
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.REFUSED, "the running release is too old for proofs; update it and start it again"));

@@ -11,6 +11,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Setting;
 
 /** The votes that the administrators here give for settings; in a network without members, the arbiters. */
 public final class Votes {
@@ -48,6 +49,10 @@ public final class Votes {
      * @return how many must still vote
      */
     public int cast(Payload.Configure vote, String effect) {
+        if (vote.setting() == Setting.PRIVATE_DEBTS && !Memberships.hasMembers(club.network())) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED, "everyone can read a network without members, so its debts cannot be private");
+        }
         SettingAnswer before = club.setting(vote.setting(), vote.member());
         if (before.needed() == 0) {
             throw new CommandFailed(
@@ -79,7 +84,11 @@ public final class Votes {
                         missing == 0
                                 ? "decided: " + effect
                                 : "proposed: " + effect + "; nothing changes until "
-                                        + Count.of(missing, "more administrator")
+                                        + Count.of(
+                                                missing,
+                                                Memberships.hasMembers(club.network())
+                                                        ? "more administrator"
+                                                        : "more arbiter")
                                         + (missing == 1 ? " runs" : " run") + " the same command");
         return missing;
     }

@@ -146,6 +146,52 @@ final class OnceIT {
     }
 
     @Test
+    void aForkKnowsWhichDuesHaveReplacedWhich() throws Exception {
+        int year = LocalDate.now(ZoneId.systemDefault()).getYear() + 2;
+        String whole = " --every month --first " + year + "-01-01 --last " + year + "-12-31 --replace";
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            for (String amount : List.of("10", "12", "15")) {
+                club.play("me$ " + SET + amount + whole + " --wait final");
+            }
+            club.play("me$ network fork next --out ~/next");
+            club.me().stop();
+            club.peer("fork").spawn("--network ~/next --validator ~/next/validator-1.wallet");
+            Patience.until(
+                    "the fork has its inheritance",
+                    () -> club.peer("fork").run("order list").out().contains("15.00 EUR")
+                            && club.peer("fork")
+                                            .read("/v1/network")
+                                            .at("/forkOf/partsMissing")
+                                            .asInt(1)
+                                    == 0);
+
+            assertThat(club.peer("fork").run(SET + "18" + whole).ok().err())
+                    .contains("for 18.00 EUR a month")
+                    .doesNotContain("stay so");
+        }
+    }
+
+    @Test
+    void runningDuesStayIfAYearlyPeriodWouldLeaveOutTheirComingMonths() throws Exception {
+        LocalDate month = LocalDate.now(ZoneId.systemDefault()).withDayOfMonth(1);
+        String last = " --last " + month.plusMonths(17);
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            String order = Clubs.requests(club, SET + "4 Anna --every month --first " + month.minusMonths(2) + last)
+                    .get(0);
+            club.play("me$ request pay ~/anna.wallet %s --wait final", order);
+
+            club.play("""
+                    me$ dues set ~/club/founder.wallet 50 Anna --every year --first %s%s
+                    exit: 4
+                    err: to %s have no dues for Anna … nothing was signed
+                    """.formatted(
+                            month.minusMonths(5), last, month.plusMonths(7).minusDays(1)));
+        }
+    }
+
+    @Test
     void equalCommandsMakeTheSameRequestAndOldDuesEndLast() throws Exception {
         LocalDate first =
                 LocalDate.now(ZoneId.systemDefault()).withDayOfMonth(1).minusMonths(3);

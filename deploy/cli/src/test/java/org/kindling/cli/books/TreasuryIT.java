@@ -189,7 +189,9 @@ final class TreasuryIT {
             club.play("""
                     me$ wallet send ~/anna.wallet --to Ben=6 --to treasury=600 --wait available:1
                     exit: 4
-                    err: sent already, so leave them out of a repetition: Ben; … nothing more was sent
+                    err: add up to 606.00 EUR … nothing was sent
+                    me$ wallet send ~/anna.wallet --to Ben=2 --to Ben=4 --wait available:1
+                    err: sent: 2.00 EUR to Ben … sent: 4.00 EUR to Ben
                     """);
             String order = Clubs.requests(
                             club,

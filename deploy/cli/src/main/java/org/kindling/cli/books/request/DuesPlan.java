@@ -3,6 +3,7 @@ package org.kindling.cli.books.request;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -29,6 +30,9 @@ final class DuesPlan {
     private final BitSet charged = new BitSet();
 
     private final BitSet waived = new BitSet();
+    /** What the rivals would charge if they ran on. */
+    private final BitSet given = new BitSet();
+
     private final boolean hasEnded;
     private boolean isChargedTwice;
 
@@ -41,9 +45,10 @@ final class DuesPlan {
     /**
      * Days without dues, in a period of which other dues charge the rest.
      *
-     * @param isAtEnd whether dues that begin with the first of these days would close it
+     * @param isAvoidable whether dues that begin with the first of these days would close it, or dues
+     *     that run now would charge some of them
      */
-    record Gap(LocalDate first, LocalDate last, boolean isAtEnd) {}
+    record Gap(LocalDate first, LocalDate last, boolean isAvoidable) {}
 
     /**
      * @param orders those of the payer in this category, newest first
@@ -58,6 +63,9 @@ final class DuesPlan {
             BitSet kept = days(schedule, 0, kept(order));
             isChargedTwice |= rivals.contains(order) && kept.intersects(charged);
             charged.or(kept);
+            if (rivals.contains(order)) {
+                given.or(days(schedule, 0, order.periods()));
+            }
             BitSet lost = days(schedule, order.periods(), schedule.periods());
             lost.andNot(newer);
             if (!asksAgain) {
@@ -66,6 +74,7 @@ final class DuesPlan {
             newer.or(days(schedule, 0, schedule.periods()));
         }
         waived.andNot(charged);
+        waived.andNot(given);
         this.hasEnded = sparesDays() && orders.stream().noneMatch(Dues::runs);
         for (RequestAnswer order : rivals) {
             Request old = Club.terms(order);
@@ -98,25 +107,24 @@ final class DuesPlan {
         return isChargedTwice;
     }
 
-    /** The first one that remains after the {@link #asks}. */
+    /** Of those that remain after the {@link #asks}, the first that is avoidable, or else the first. */
     Optional<Gap> gap() {
-        return IntStream.range(0, hasEnded ? 0 : terms.schedule().periods())
-                .mapToObj(this::gap)
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private Optional<Gap> gap(int period) {
-        BitSet free = days(terms.schedule(), period, period + 1);
-        int end = free.length();
-        free.andNot(charged);
-        free.andNot(waived);
-        if (free.cardinality() <= SLACK_DAYS) {
-            return Optional.empty();
+        List<Gap> gaps = new ArrayList<>();
+        for (int period = 0; !hasEnded && period < terms.schedule().periods(); period++) {
+            BitSet free = days(terms.schedule(), period, period + 1);
+            int end = free.length();
+            free.andNot(charged);
+            free.andNot(waived);
+            for (int first = free.nextSetBit(0); first >= 0; first = free.nextSetBit(free.nextClearBit(first))) {
+                int after = free.nextClearBit(first);
+                if (after - first > SLACK_DAYS) {
+                    boolean isAvoidable =
+                            after == end || !given.get(first, after).isEmpty();
+                    gaps.add(new Gap(LocalDate.ofEpochDay(first), LocalDate.ofEpochDay(after - 1L), isAvoidable));
+                }
+            }
         }
-        int first = free.nextSetBit(0);
-        int after = free.nextClearBit(first);
-        return Optional.of(new Gap(LocalDate.ofEpochDay(first), LocalDate.ofEpochDay(after - 1L), after == end));
+        return gaps.stream().min(Comparator.comparing(gap -> !gap.isAvoidable()));
     }
 
     /** Asks for each run of wanted periods of which no day is charged or waived. */

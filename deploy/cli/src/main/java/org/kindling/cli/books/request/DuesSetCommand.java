@@ -180,13 +180,13 @@ final class DuesSetCommand implements Runnable {
             dispatch.printer()
                     .message("warning: the days from " + gap.first() + " to " + gap.last() + " have no dues for "
                             + club.names(payers) + ", because other dues charge the rest of that period; "
-                            + (gap.isAtEnd()
+                            + (gap.isAvoidable()
                                     ? "nothing changes for them until you repeat the command with: " + words
                                             + " --first " + gap.first() + " --last "
                                             + (last.isAfter(gap.first()) ? last : gap.first())
-                                    : "to charge them once: kindling request new WALLET AMOUNT " + words
-                                            + " --kind dues --account " + People.TREASURY));
-            if (gap.isAtEnd()) {
+                                    : "if you have not charged them by a request yet: kindling request new WALLET AMOUNT "
+                                            + words + " --kind dues --account " + People.TREASURY));
+            if (gap.isAvoidable()) {
                 payers.forEach(plans::remove);
             }
         });

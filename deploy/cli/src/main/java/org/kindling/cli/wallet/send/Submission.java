@@ -14,6 +14,8 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
@@ -83,6 +85,11 @@ final class Submission {
     /** Empty under rules without books. */
     Optional<Club> club() {
         return Club.ifAny(peer);
+    }
+
+    /** For several transactions with one result. */
+    Dispatch dispatch(Printer printer, FeeOption price) {
+        return Dispatch.of(printer, peer, price, waiting);
     }
 
     <T> T query(PeerOption.Query<T> query) {

@@ -2,7 +2,6 @@ package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -20,6 +19,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
@@ -30,9 +30,12 @@ import org.kindling.client.TransactionSigner;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
@@ -146,29 +149,44 @@ public final class WalletSendCommand implements Runnable {
         }
     }
 
-    /** A failure names those who were paid, because a repetition of the command would pay them again. */
+    /** Each payment is named when it is sent, because a repetition of the command would make it again. */
     private void sendApart(KeyPair key) {
-        printer.message("debts are private here, so each recipient gets a transaction of its own, in this order");
         Club club = submission.club().orElseThrow();
-        List<String> paid = new ArrayList<>();
+        Address payer = submission.query(
+                client -> account.wallet(key, client, client.network()).address());
+        StateView state = club.state();
+        long funds = club.firstKey(payer.text(club.network().addressPrefix()))
+                .map(state::funds)
+                .orElseGet(() -> state.account(payer).balance().units());
+        long sum = paying(payments).units().units();
+        if (sum > funds) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the payments add up to " + club.text(sum) + ", and the wallet can pay " + club.text(funds)
+                                    + "; nothing was sent")
+                    .because(Fault.BALANCE_TOO_LOW.slug());
+        }
+        printer.message("debts are private here, so each recipient gets a transaction of its own;"
+                + " after an interruption, leave out those that are named as sent");
+        Dispatch dispatch = submission.dispatch(printer, price);
         for (Payment payment : payments) {
             resolved = paying(List.of(payment));
             try {
-                Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
-                paid.add(club.name(payment.to().text(club.network().addressPrefix())));
-                finish(result);
+                dispatch.add(WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key))
+                        .receipt()
+                        .id());
             } catch (CommandFailed e) {
-                throw paid.isEmpty()
+                throw dispatch.transactions().isEmpty()
                         ? e
                         : new CommandFailed(
                                 e.exitCode(),
-                                "sent already, so leave them out of a repetition: " + String.join(", ", paid)
-                                        + "; then: "
-                                        + String.valueOf(e.getMessage())
-                                                .replace("nothing was sent", "nothing more was sent"),
+                                String.valueOf(e.getMessage()).replace("nothing was sent", "nothing more was sent"),
                                 e);
             }
+            printer.message("sent: " + club.text(payment.amount().units()) + " to "
+                    + club.name(payment.to().text(club.network().addressPrefix())));
         }
+        dispatch.finish();
     }
 
     private void send(KeyPair key) {

@@ -68,9 +68,9 @@ public sealed interface FileStep {
     }
 
     /** A slice with its {@linkplain HashTree path} to the root. */
-    record Data(Content.Id content, Slice slice, Bytes path, Bytes bytes) implements FileStep {
+    record Delivery(Content.Id content, Slice slice, Bytes path, Bytes bytes) implements FileStep {
 
-        public Data {
+        public Delivery {
             Check.argument(
                     path.size() % Hash.SIZE == 0 && path.size() <= HashTree.HEIGHT_MAX * Hash.SIZE,
                     "a path of %s bytes",
@@ -144,7 +144,7 @@ public sealed interface FileStep {
 
         R get(Get step);
 
-        R data(Data step);
+        R data(Delivery step);
 
         R refused(Refused step);
 

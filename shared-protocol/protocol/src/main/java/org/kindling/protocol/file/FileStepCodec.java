@@ -26,7 +26,7 @@ public final class FileStepCodec {
 
     /** The length of {@link #encode}'s result. */
     public static int size(FileStep step) {
-        return step instanceof FileStep.Data data
+        return step instanceof FileStep.Delivery data
                 ? 2 + ID_BYTES + SLICE_BYTES + data.path().size() + data.bytes().size()
                 : encode(step).size();
     }
@@ -51,7 +51,7 @@ public final class FileStepCodec {
             case 2 -> have(in);
             case 3 -> new FileStep.Get(id(in), slice(in), FileEntry.flag(in));
             case 4 ->
-                new FileStep.Data(
+                new FileStep.Delivery(
                         id(in),
                         slice(in),
                         Bytes.wrap(FileEntry.take(in, Byte.toUnsignedInt(in.get()) * Hash.SIZE)),
@@ -121,7 +121,7 @@ public final class FileStepCodec {
         }
 
         @Override
-        public ByteBuffer data(FileStep.Data step) {
+        public ByteBuffer data(FileStep.Delivery step) {
             int size = 1 + step.path().size() + step.bytes().size();
             ByteBuffer out = start(4, step.content(), step.slice(), size);
             step.path().writeTo(out.put((byte) (step.path().size() / Hash.SIZE)));

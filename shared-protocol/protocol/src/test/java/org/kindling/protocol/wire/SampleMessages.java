@@ -63,7 +63,7 @@ final class SampleMessages {
         all.put("files-get", new Message.Files(new FileStep.Get(content, slice, true)));
         all.put(
                 "files-data",
-                new Message.Files(new FileStep.Data(content, slice, Hash.ZERO.bytes(), Bytes.fromHex("010203"))));
+                new Message.Files(new FileStep.Delivery(content, slice, Hash.ZERO.bytes(), Bytes.fromHex("010203"))));
         all.put(
                 "files-refused",
                 new Message.Files(new FileStep.Refused(content, slice, FileStep.Refused.Reason.GIVEN)));

@@ -148,7 +148,7 @@ final class Audits {
      * @param data empty for a refusal
      * @return whether this was the answer to a probe
      */
-    boolean answered(Partner from, Content.Id content, Slice slice, Optional<FileStep.Data> data, long nowMillis) {
+    boolean answered(Partner from, Content.Id content, Slice slice, Optional<FileStep.Delivery> data, long nowMillis) {
         Auditee auditee = Objects.requireNonNull(auditees.get(from));
         for (Iterator<Audit> open = auditee.open.values().iterator(); open.hasNext(); ) {
             Audit audit = open.next();

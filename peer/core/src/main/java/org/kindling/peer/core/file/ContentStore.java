@@ -111,7 +111,7 @@ record ContentStore(Volume volume) {
     }
 
     /** Verifies a slice from another peer, and stores it. */
-    Written write(Content content, FileStep.Data data, long reserveBytes, boolean isSynced) {
+    Written write(Content content, FileStep.Delivery data, long reserveBytes, boolean isSynced) {
         byte[] bytes = data.bytes().toArray();
         if (!HashTree.proves(content, data.slice(), bytes, data.path())) {
             return Written.FORGED;

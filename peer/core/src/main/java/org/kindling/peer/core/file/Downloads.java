@@ -159,7 +159,7 @@ final class Downloads {
 
     // ------------------------------------------------------------------ answers
 
-    Optional<Fault> received(Partner from, FileStep.Data data, long nowMillis) {
+    Optional<Fault> received(Partner from, FileStep.Delivery data, long nowMillis) {
         Source source = Objects.requireNonNull(sources.get(from));
         Request request = take(source, data.content(), data.slice());
         if (request == null) {
@@ -194,7 +194,7 @@ final class Downloads {
         return Optional.empty();
     }
 
-    private void finished(Partner from, Request request, FileStep.Data data, Optional<Written> result) {
+    private void finished(Partner from, Request request, FileStep.Delivery data, Optional<Written> result) {
         openBytes -= request.bytes();
         Job job = request.job();
         if (result.equals(Optional.of(Written.FORGED))) {

@@ -321,7 +321,7 @@ public final class FileHandler {
         }
 
         @Override
-        public Optional<Fault> data(FileStep.Data step) {
+        public Optional<Fault> data(FileStep.Delivery step) {
             return audits.answered(from, step.content(), step.slice(), Optional.of(step), nowMillis)
                     ? Optional.empty()
                     : downloads.received(from, step, nowMillis);

@@ -112,7 +112,7 @@ final class PieceServer {
                 sentBytes += bytes;
                 partners.send(
                         from.link(),
-                        new FileStep.Data(
+                        new FileStep.Delivery(
                                 holding.id,
                                 slice,
                                 result.get().path(),

@@ -191,6 +191,7 @@ public final class LabDisk implements Archive {
     /** Replaces the disk of a stopped peer by an empty one; the peer keeps its keys. */
     public void lose() {
         replace(new SyncedContent());
+        owner.files().volume().wipe();
         simulation.faultCounts().count("disk-lost");
     }
 

@@ -36,6 +36,7 @@ public final class LabPeer {
     private final NodeId node;
     private final PeerFactory peerFactory;
     private final LabDisk disk;
+    private final LabFiles files;
     private final SimulatedActions simulatedActions;
     private final TreeMap<LinkId, LabLink> links = new TreeMap<>();
     private final TreeSet<LinkId> dialling = new TreeSet<>();
@@ -63,6 +64,7 @@ public final class LabPeer {
         this.node = NodeId.of(plan.key().publicKey());
         this.peerFactory = peerFactory;
         this.disk = new LabDisk(simulation, this);
+        this.files = new LabFiles(simulation, this);
         this.simulatedActions = new SimulatedActions(this);
     }
 
@@ -83,6 +85,10 @@ public final class LabPeer {
     /** Its disk, which survives crashes. */
     public LabDisk disk() {
         return disk;
+    }
+
+    public LabFiles files() {
+        return files;
     }
 
     public boolean isAlive() {
@@ -204,6 +210,7 @@ public final class LabPeer {
         answersInLan = plan.seeds().contains(Seed.LAN);
         home().ifPresent(own -> own.started(this));
         deliver(new Event.TimerFired());
+        files.started();
     }
 
     /** Stops the peer as a power cut or {@code kill -9} does: nothing more is sent or written, and its links reset. */
@@ -216,6 +223,7 @@ public final class LabPeer {
         dialling.clear();
         simulation.signalling().stopped(this);
         disk.crash();
+        files.crash();
         simulation.faultCounts().count("peer-killed");
     }
 

@@ -1,8 +1,8 @@
 package org.kindling.peer.lab.engine;
 
 import java.util.Optional;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.TrackerFault;
-import org.kindling.peer.boundary.file.FileEvent;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 
@@ -95,15 +95,19 @@ record SimulatedActions(LabPeer peer) implements Action.Cases {
 
     @Override
     public void useFiles(Action.UseFiles action) {
-        peer.deliverAfter(
-                0, new Event.FileNews(new FileEvent.Failed(action.task().number(), "no disk for files")));
+        peer.files().run(action.task());
     }
 
-    /** Does nothing: step listeners have seen the reply already. */
     @Override
-    public void answerFiles(Action.AnswerFiles action) {}
+    public void answerFiles(Action.AnswerFiles action) {
+        peer.files().answer(action.number(), action.reply());
+    }
 
-    /** Does nothing: step listeners have seen the fact already. */
+    /** Step listeners have seen the fact already. */
     @Override
-    public void report(Action.Report action) {}
+    public void report(Action.Report action) {
+        if (action.fact() instanceof Fact.TipChanged) {
+            peer.files().follow();
+        }
+    }
 }

@@ -22,6 +22,7 @@ import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.model.RandomStreams;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -53,6 +54,7 @@ public final class Simulation {
     private Duration trackerInterval = Duration.ZERO;
     private long steps;
     private long submissions;
+    private boolean hasFiles;
 
     /** Creates a simulation without peers and trackers. */
     public Simulation(long seed, NetworkConditions networkConditions) {
@@ -161,6 +163,11 @@ public final class Simulation {
         return computationCache;
     }
 
+    /** Whether a record of files has been submitted. */
+    boolean hasFiles() {
+        return hasFiles;
+    }
+
     List<StepListener> listeners() {
         return listeners;
     }
@@ -193,6 +200,7 @@ public final class Simulation {
 
     /** Submits a transaction to a running peer, as its HTTP API does. */
     public void submit(LabPeer peer, Transaction transaction) {
+        hasFiles = hasFiles || FileRecord.in(transaction).isPresent();
         peer.deliver(new Event.Submitted(new Token(SUBMISSIONS_FROM + submissions++), transaction));
     }
 

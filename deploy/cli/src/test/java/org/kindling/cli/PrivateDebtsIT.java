@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -32,10 +33,15 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.SessionRoutes;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.file.FileAnswer;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
 import org.kindling.client.SigningTerms;
+import org.kindling.client.file.FileQuery;
+import org.kindling.client.file.FileSigner;
+import org.kindling.client.file.LocalFile;
+import org.kindling.client.file.SharedFiles;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.light.VerifiedBooks;
 import org.kindling.client.light.VerifiedClient;
@@ -134,6 +140,7 @@ final class PrivateDebtsIT {
             routesShowNothingForeign(phone);
             proofsShowNothingForeign(phone);
             submissionsTellNothingForeign(phone);
+            filesShowNothingForeign(phone);
             allOtherRoutesAreClosed(phone);
             theJavaClientVerifiesItsOwnBooks();
             anInvitationReadsNoMoreAndWithFewKeys();
@@ -341,6 +348,78 @@ final class PrivateDebtsIT {
         asked.add(PeerRoutes.SUBMIT.toString());
     }
 
+    private void filesShowNothingForeign(String phone) throws Exception {
+        SharedFiles files = operator.files();
+        FileSigner annas = operator.fileSigner(anna);
+        List<FileAnswer> hidden = List.of(
+                attach(annas, "secret payment", foreign.get(2)),
+                attach(annas, "secret split", shared.get(1)),
+                attach(annas, "secret request", requestsOf(ben).get(1).id()),
+                attach(annas, "secret of nothing", Hash.ZERO));
+        FileAnswer removed = files.add(annas, written("secret draft")).files().get(0);
+        files.remove(annas, List.of(removed.id()));
+        List<FileAnswer> shown = List.of(
+                files.add(annas, written("minutes")).files().get(0),
+                attach(annas, "cake bill", last(own)),
+                attach(annas, "dinner bill", requestsOf(cleo).get(0).id()));
+        operator.awaitFinal(shown.get(2).transaction());
+
+        assertThat(read(PeerRoutes.FILES.at().with("state", "all"), phone))
+                .contains("minutes", "cake bill", "dinner bill");
+        assertThat(read(PeerRoutes.FILES.at().with("attachedTo", hex(foreign)), phone))
+                .contains("\"files\":[]");
+        assertThat(read(PeerRoutes.FILES.at().with("count", 3), phone))
+                .as("a hint of further files")
+                .doesNotContain("next");
+        for (FileAnswer file :
+                Stream.concat(hidden.stream(), Stream.of(removed)).toList()) {
+            for (ApiRoute<?, ?> route : List.of(PeerRoutes.FILE, PeerRoutes.FILE_CONTENT, PeerRoutes.FILE_UPLOAD)) {
+                assertThat(ask(route.at(file.id().hex()), phone).text())
+                        .as("%s of %s", route, file.name())
+                        .contains("unknown-file");
+            }
+        }
+        assertRefused(PeerRoutes.FILE_SPACE.at().with("owner", anna.publicKey().hex()), phone);
+        assertThat(read(PeerRoutes.FILE_SPACE.at(), phone)).doesNotContain("usedBytes");
+        assertThat(proof(
+                                PeerRoutes.PROOF
+                                        .at()
+                                        .with(
+                                                "transactions",
+                                                hex(hidden.stream()
+                                                        .map(FileAnswer::transaction)
+                                                        .toList())),
+                                phone)
+                        .transactions())
+                .isEmpty();
+        assertThat(ask(PeerRoutes.FILE_CONTENT.at(removed.id().hex()), signIn(anna.key(), Optional.empty()))
+                        .text())
+                .as("for its owner")
+                .isEqualTo("secret draft");
+
+        VerifiedClient client = VerifiedClient.connect(link, cleo);
+        List<FileAnswer> listed = client.files().list(FileQuery.ALL);
+        assertThat(listed)
+                .extracting(FileAnswer::id)
+                .isEqualTo(shown.stream().map(FileAnswer::id).toList());
+        assertThat(client.files().get(listed, directory.resolve("cleo"), SharedFiles.Existing.KEEP))
+                .allSatisfy(saved ->
+                        assertThat(saved.path()).hasContent(saved.file().name()));
+        assertThat(client.files()
+                        .attach(client.fileSigner(), written("my photo"), last(own))
+                        .uploadedBytes())
+                .isEqualTo("my photo".length());
+    }
+
+    private FileAnswer attach(FileSigner signer, String name, Hash id) throws IOException {
+        return operator.files().attach(signer, written(name), id).files().get(0);
+    }
+
+    /** A file that contains its name. */
+    private List<LocalFile> written(String name) throws IOException {
+        return LocalFile.all(Files.writeString(directory.resolve(name), name));
+    }
+
     /** Fails for a route that is opened to members and has no check above. */
     private void allOtherRoutesAreClosed(String phone) throws Exception {
         for (Field field : PeerRoutes.class.getFields()) {
@@ -380,6 +459,7 @@ final class PrivateDebtsIT {
             Wallet guest = Wallet.generate();
             String token = signIn(guest.key(), Optional.of(invitation));
             assertRefused(PeerRoutes.HISTORY.at(operator.address(ben)), token);
+            assertThat(ask(PeerRoutes.FILES.at(), token).text()).contains("not-a-member");
             answers.add(ask(PeerRoutes.PROOF.at().with("accounts", operator.address(guest)), token)
                     .status());
         }

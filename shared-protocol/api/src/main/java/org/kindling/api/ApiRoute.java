@@ -10,7 +10,7 @@ import org.kindling.protocol.Check;
  *
  * @param path with its parameters in braces, as in OpenAPI: {@code /v1/txs/{id}}
  * @param query names of the parameters that the query may have
- * @param request type of the JSON body; {@code Void} if there is none
+ * @param request type of the JSON body; {@code Void} if there is none, and {@code byte[]} if it is not JSON
  * @param answer type of a successful answer; a failure is a {@link org.kindling.api.problem.ProblemDetails}
  * @param mediaType of a successful answer
  * @param needsToken whether every request needs the bearer token. In a private network, all requests from other
@@ -54,6 +54,10 @@ public record ApiRoute<Q, A>(
     /** A route that changes something, and so needs the token. */
     static <Q, A> ApiRoute<Q, A> change(Method method, String path, Class<Q> request, Class<A> answer) {
         return new ApiRoute<>(method, path, List.of(), request, answer, JSON, true);
+    }
+
+    ApiRoute<Q, A> asking(String... names) {
+        return new ApiRoute<>(method, path, List.of(names), request, answer, mediaType, needsToken);
     }
 
     ApiRoute<Q, A> answering(String otherMediaType) {

@@ -16,6 +16,11 @@ import org.kindling.api.chain.FinalityAnswer;
 import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.event.PeerEvent;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FileSpaceAnswer;
+import org.kindling.api.file.FilesAnswer;
+import org.kindling.api.file.FilesSummary;
+import org.kindling.api.file.UploadAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.BlockAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
@@ -126,6 +131,37 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, byte[]> STATEMENT_PROOF = get(
                     "/v1/statement/proof", byte[].class, "account", "since", "until", "zone", "secret")
             .answering("application/octet-stream");
+
+    public static final ApiRoute<Void, FilesAnswer> FILES = get(
+            "/v1/files",
+            FilesAnswer.class,
+            "ids",
+            "owner",
+            "attachedTo",
+            "sha256",
+            "name",
+            "state",
+            "few",
+            "after",
+            "count");
+    public static final ApiRoute<Void, FileAnswer> FILE = get("/v1/files/{id}", FileAnswer.class);
+
+    /** Supports {@code Range}. It needs the token, because the ledger may be public while its files are not. */
+    public static final ApiRoute<Void, byte[]> FILE_CONTENT = get("/v1/files/{id}/content", byte[].class)
+            .answering("application/octet-stream")
+            .withToken();
+
+    /** Bytes at another offset than the next one are ignored, so an empty body asks where to resume. */
+    public static final ApiRoute<byte[], UploadAnswer> FILE_UPLOAD = change(
+                    Method.PUT, "/v1/files/{id}/content", byte[].class, UploadAnswer.class)
+            .asking("offset");
+
+    public static final ApiRoute<Void, FileSpaceAnswer> FILE_SPACE =
+            get("/v1/file-space", FileSpaceAnswer.class, "owner", "bytes");
+
+    /** Begins to verify all stored files and to audit all holders; the status tells when that has ended. */
+    public static final ApiRoute<Void, FilesSummary> CHECK_FILES =
+            change(Method.POST, "/v1/file-checks", Void.class, FilesSummary.class);
 
     public static final ApiRoute<Void, PeersAnswer> PEERS = get("/v1/peers", PeersAnswer.class);
 

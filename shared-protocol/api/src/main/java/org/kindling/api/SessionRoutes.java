@@ -7,7 +7,10 @@ import org.kindling.api.wallet.SessionRequest;
 
 /** The routes that only the public listener has; it also serves some {@link PeerRoutes}. */
 public final class SessionRoutes {
-    public static final ApiRoute<Void, ChallengeAnswer> CHALLENGE = ApiRoute.get("/v1/session", ChallengeAnswer.class);
+    /** With {@code for=files} there is a challenge in every network with members, otherwise in a private one. */
+    public static final ApiRoute<Void, ChallengeAnswer> CHALLENGE =
+            ApiRoute.get("/v1/session", ChallengeAnswer.class, "for");
+
     public static final ApiRoute<SessionRequest, SessionAnswer> SIGN_IN = new ApiRoute<>(
             ApiRoute.Method.POST,
             "/v1/session",

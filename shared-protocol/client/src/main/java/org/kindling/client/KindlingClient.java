@@ -7,13 +7,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.client.file.FileSigner;
+import org.kindling.client.file.SharedFiles;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.files.FileHash;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PartlySigned;
@@ -89,6 +93,20 @@ public final class KindlingClient {
     /** Bookings, requests, standing orders and settings. */
     public Books books() {
         return new Books(this, retryTimeout);
+    }
+
+    /** Documents and receipts; under every version of the rules. */
+    public SharedFiles files() {
+        return new SharedFiles(new TrustedFilePeer(this, retryTimeout, WAIT_TIMEOUT));
+    }
+
+    /** Signs the records of {@link #files} with this wallet alone. */
+    public FileSigner fileSigner(Wallet wallet) throws IOException {
+        PublicKey owner = read(() -> peer.account(address(wallet)))
+                .keys()
+                .map(AccountAnswer.Keys::firstKey)
+                .orElse(wallet.publicKey());
+        return new FileSigner(owner, record -> Optional.of(send(wallet, record).id()));
     }
 
     /** The rules of the network, as they were when the client connected. */

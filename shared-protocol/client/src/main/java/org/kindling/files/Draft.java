@@ -134,8 +134,13 @@ public final class Draft implements AutoCloseable {
         return destination.resolve(directory.relativize(entry));
     }
 
-    /** Rationale: link(2) never replaces anything, while rename(2) replaces a file that appears after the check. */
-    private static void moveExclusively(Path entry, Path target) throws IOException {
+    /**
+     * Gives an entry its name. Rationale: link(2) never replaces anything, while rename(2) replaces a file that appears
+     * after the check.
+     *
+     * @throws NameTaken if the target exists
+     */
+    public static void moveExclusively(Path entry, Path target) throws IOException {
         try {
             if (Files.isRegularFile(entry) && link(entry, target)) {
                 Files.delete(entry);

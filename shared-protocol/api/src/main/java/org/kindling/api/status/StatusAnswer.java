@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.file.FilesSummary;
 import org.kindling.api.ledger.ValidatorExit;
 import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.protocol.Unit;
@@ -50,7 +51,8 @@ public record StatusAnswer(
         Optional<RepairLog> repairs,
         Optional<RulesAnswer> rules,
         Optional<History> history,
-        Optional<Build> build) {
+        Optional<Build> build,
+        Optional<FilesSummary> files) {
     /** The text in {@link #storage} while the disk accepts writes. */
     public static final String STORAGE_FINE = "fine";
 

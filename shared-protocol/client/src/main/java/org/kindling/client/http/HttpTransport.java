@@ -14,6 +14,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class HttpTransport {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int BUFFER_BYTES = 8 << 10;
+    private static final int COPY_BYTES = 64 << 10;
 
     private final String base;
     private final String token;
@@ -52,7 +54,14 @@ final class HttpTransport {
      * @param body JSON; ignored for GET
      */
     Response send(String method, String target, byte[] body, Duration timeout) throws IOException {
-        HttpURLConnection connection = connect(method, target, body.length, timeout);
+        return send(method, target, body, Map.of("Content-Type", "application/json"), timeout);
+    }
+
+    /** @param headers of a request with a body */
+    Response send(String method, String target, byte[] body, Map<String, String> headers, Duration timeout)
+            throws IOException {
+        HttpURLConnection connection =
+                connect(method, target, body.length, method.equals("GET") ? Map.of() : headers, timeout);
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             if (connection.getDoOutput()) {
@@ -69,33 +78,43 @@ final class HttpTransport {
 
     /** Starts a GET whose answer has no end; the timeout applies to each read. The caller disconnects. */
     HttpURLConnection open(String target, Duration timeout) throws IOException {
-        return connect("GET", target, 0, timeout);
+        return connect("GET", target, 0, Map.of(), timeout);
     }
 
-    /** Copies the answer to a GET, or returns the refusal. The timeout applies to each read. */
-    Optional<Response> copy(String target, OutputStream out, Duration timeout) throws IOException {
-        HttpURLConnection connection = open(target, timeout);
+    /** Copies the answer to a GET from this byte on, or returns the refusal. The timeout applies to each read. */
+    Optional<Response> copy(String target, long from, OutputStream out, Duration timeout) throws IOException {
+        HttpURLConnection connection =
+                connect("GET", target, 0, from == 0 ? Map.of() : Map.of("Range", "bytes=" + from + "-"), timeout);
         boolean isWriting = false;
         try {
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            int status = connection.getResponseCode();
+            if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_PARTIAL) {
                 return Optional.of(response(connection, System.nanoTime() + timeout.toNanos()));
             }
             InputStream in = connection.getInputStream();
-            byte[] buffer = new byte[BUFFER_BYTES];
+            // A proxy may ignore the range.
+            long copied = status == HttpURLConnection.HTTP_OK ? from : 0;
+            in.skipNBytes(copied);
+            byte[] buffer = new byte[COPY_BYTES];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 isWriting = true;
                 out.write(buffer, 0, length);
                 isWriting = false;
+                copied += length;
             }
+            if (copied < connection.getContentLengthLong()) {
+                throw new IOException("the answer is shorter than its Content-Length");
+            }
+            in.close();
             return Optional.empty();
         } catch (IOException e) {
-            throw isWriting ? e : unanswered(e);
-        } finally {
             connection.disconnect();
+            throw isWriting ? e : unanswered(e);
         }
     }
 
-    private HttpURLConnection connect(String method, String target, int bodyBytes, Duration timeout)
+    private HttpURLConnection connect(
+            String method, String target, int bodyBytes, Map<String, String> headers, Duration timeout)
             throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted while waiting for " + base);
@@ -110,11 +129,12 @@ final class HttpTransport {
         connection.setReadTimeout((int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis())));
         connection.setRequestProperty("Accept", "application/json, */*");
         connection.setRequestProperty("Prefer", "handling=strict");
+        headers.forEach(connection::setRequestProperty);
         if (!token.isEmpty()) {
             connection.setRequestProperty("Authorization", "Bearer " + token);
         }
         if (!method.equals("GET")) {
-            connection.setRequestProperty("Content-Type", "application/json");
+
             connection.setDoOutput(true);
             // Without a fixed length, the JDK silently repeats a request whose answer is lost.
             connection.setFixedLengthStreamingMode(bodyBytes);

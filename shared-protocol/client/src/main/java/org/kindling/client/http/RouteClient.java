@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.ApiRoute.Target;
@@ -146,9 +147,14 @@ public class RouteClient {
 
     /** Copies an answer of any length; a failure may leave a part of it. */
     public final void download(Target<Void, byte[]> target, OutputStream out) throws IOException {
+        download(target, 0, out);
+    }
+
+    /** As {@link #download(Target, OutputStream)}, without the bytes before this offset. */
+    public final void download(Target<Void, byte[]> target, long from, OutputStream out) throws IOException {
         HttpTransport transport = transport(locator.locate(target.route().needsToken()));
         for (int retries = 0; ; retries++) {
-            Optional<Response> refusal = transport.copy(target.uri(), out, STREAM_SILENCE_MAX);
+            Optional<Response> refusal = transport.copy(target.uri(), from, out, STREAM_SILENCE_MAX);
             if (refusal.isEmpty()) {
                 return;
             }
@@ -160,13 +166,31 @@ public class RouteClient {
         }
     }
 
+    /** Calls a route whose body is not JSON, once. */
+    public final <A> A upload(Target<byte[], A> target, byte[] body, Duration timeout) throws IOException {
+        HttpTransport transport = transport(locator.locate(target.route().needsToken()));
+        Response response = transport.send(
+                target.route().method().name(),
+                target.uri(),
+                body,
+                Map.of("Content-Type", "application/octet-stream"),
+                timeout);
+        if (response.status() / 100 != 2) {
+            throw problem(response);
+        }
+        return read(transport, target, response.body()).value();
+    }
+
     private HttpTransport transport(Location location) {
         return new HttpTransport(location.url(), location.token(), kind);
     }
 
     private <A> Answer<A> exchange(Target<?, A> target, byte[] request) throws IOException {
         HttpTransport transport = transport(locator.locate(target.route().needsToken()));
-        byte[] body = send(transport, target, request);
+        return read(transport, target, send(transport, target, request));
+    }
+
+    private <A> Answer<A> read(HttpTransport transport, Target<?, A> target, byte[] body) throws IOException {
         try {
             return Json.readAnswer(body, target.route().answer());
         } catch (MalformedJsonException e) {

@@ -14,6 +14,7 @@ import org.kindling.api.SessionRoutes;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.client.PeerClient;
 import org.kindling.client.RefusedException;
+import org.kindling.client.file.FileException;
 import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
@@ -37,6 +38,7 @@ final class PublicPeers {
     private final KeyPair key;
     private final PublicKey account;
     private final List<WalletUrl> urls;
+    private final boolean isForFiles;
     private final Map<WalletUrl, PeerClient> signedIn = new ConcurrentHashMap<>();
     private volatile int current;
 
@@ -45,10 +47,24 @@ final class PublicPeers {
     }
 
     PublicPeers(WalletLink link, KeyPair key, PublicKey account) {
+        this(link, key, account, new CopyOnWriteArrayList<>(link.peers()), /* isForFiles= */ false);
+    }
+
+    private PublicPeers(WalletLink link, KeyPair key, PublicKey account, List<WalletUrl> urls, boolean isForFiles) {
         this.link = link;
         this.key = key;
         this.account = account;
-        this.urls = new CopyOnWriteArrayList<>(link.peers());
+        this.urls = urls;
+        this.isForFiles = isForFiles;
+    }
+
+    /** The same listeners, with a session also where only files need one. */
+    PublicPeers forFiles() {
+        return new PublicPeers(link, key, account, new CopyOnWriteArrayList<>(urls), /* isForFiles= */ true);
+    }
+
+    PublicKey account() {
+        return account;
     }
 
     /** Tries one peer after the other, until the time is over or a round ends with a refusal. */
@@ -86,6 +102,7 @@ final class PublicPeers {
 
     private static boolean isRefusal(IOException failure) {
         return failure instanceof RefusedException
+                || failure instanceof FileException
                 || failure instanceof ProblemException problem
                         && Set.of(400, 403, 404, 422).contains(problem.status());
     }
@@ -96,7 +113,7 @@ final class PublicPeers {
             return known;
         }
         PeerClient peer = PeerClient.ofWalletListener(url.text(), "");
-        String challenge = peer.call(SessionRoutes.CHALLENGE.at()).challenge();
+        String challenge = challenge(peer);
         if (!challenge.isEmpty()) {
             Signature signature = key.sign(new SignIn(link.fingerprint(), url, challenge, account).digest());
             Optional<String> credential = link.invitation()
@@ -115,6 +132,21 @@ final class PublicPeers {
         learn(peer.call(PeerRoutes.WALLETS.at()).urls());
         signedIn.put(url, peer);
         return peer;
+    }
+
+    private String challenge(PeerClient peer) throws IOException {
+        if (isForFiles) {
+            try {
+                return peer.call(SessionRoutes.CHALLENGE.at().with("for", "files"))
+                        .challenge();
+            } catch (ProblemException refused) {
+                // An earlier release does not know the parameter.
+                if (refused.status() != 400) {
+                    throw refused;
+                }
+            }
+        }
+        return peer.call(SessionRoutes.CHALLENGE.at()).challenge();
     }
 
     private synchronized void learn(List<String> named) throws IOException {

@@ -23,6 +23,8 @@ import org.kindling.client.PeerClient;
 import org.kindling.client.SigningTerms;
 import org.kindling.client.TransactionSender;
 import org.kindling.client.TransactionSigner;
+import org.kindling.client.file.FileSigner;
+import org.kindling.client.file.SharedFiles;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
@@ -57,6 +59,7 @@ public final class VerifiedClient {
     private static final SigningTerms TERMS = SigningTerms.STANDARD.withFeeMax(Amount.MAX_UNITS);
 
     private final PublicPeers peers;
+    private final PublicPeers filePeers;
     private final WalletLink link;
     private final Wallet wallet;
     private final AtomicReference<Trust> trust;
@@ -73,6 +76,7 @@ public final class VerifiedClient {
 
     private VerifiedClient(PublicPeers peers, WalletLink link, Wallet wallet, Trust trust) {
         this.peers = peers;
+        this.filePeers = peers.forFiles();
         this.link = link;
         this.wallet = wallet;
         this.trust = new AtomicReference<>(trust);
@@ -116,6 +120,16 @@ public final class VerifiedClient {
     /** Debts, limits and requests. */
     public VerifiedBooks books() {
         return new VerifiedBooks(this, peers);
+    }
+
+    /** Documents and receipts, each with a proven record. In a network with members they are for members only. */
+    public SharedFiles files() {
+        return new SharedFiles(new ProvenFilePeer(this, filePeers));
+    }
+
+    /** Signs the records of {@link #files} with the wallet of this client. */
+    public FileSigner fileSigner() {
+        return new FileSigner(peers.account(), record -> Optional.of(send(record)));
     }
 
     /** The final balance and nonce. The balance is 0 while the account owes; see {@link VerifiedBooks#balance}. */
@@ -216,7 +230,7 @@ public final class VerifiedClient {
                 .map(Final::of);
     }
 
-    private Trust.Proven prove(PeerClient peer, List<Address> wanted, List<Hash> ids)
+    Trust.Proven prove(PeerClient peer, List<Address> wanted, List<Hash> ids)
             throws IOException, ProofRefused, MalformedException {
         Trust before = trust();
         List<Address> accounts =

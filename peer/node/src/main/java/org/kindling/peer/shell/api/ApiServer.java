@@ -43,7 +43,12 @@ public final class ApiServer {
         ConnectionLimiter connections =
                 new ConnectionLimiter(limits, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         Routes routes = new Routes(vertx, loop, peer, options, connections);
-        long sweep = vertx.setPeriodic(limits.sweepMillis(), timer -> loop.runOnContext(now -> connections.sweep()));
+        long sweep = vertx.setPeriodic(
+                limits.sweepMillis(),
+                timer -> loop.runOnContext(now -> {
+                    routes.transfers().connections().forEach(connections::heard);
+                    connections.sweep();
+                }));
         Runnable release = () -> {
             vertx.cancelTimer(sweep);
             routes.close();

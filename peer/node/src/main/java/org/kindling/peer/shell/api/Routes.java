@@ -25,6 +25,10 @@ import org.kindling.http.PathMethods;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.LinkAnswers;
+import org.kindling.peer.shell.api.file.Attachments;
+import org.kindling.peer.shell.api.file.FileAudience;
+import org.kindling.peer.shell.api.file.FileRoutes;
+import org.kindling.peer.shell.api.file.FileTransfers;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -67,6 +71,7 @@ final class Routes {
     private final FinalityTimes finalityTimes;
     private final Readiness readiness;
     private final FinalStreams finalStreams;
+    private final FileTransfers transfers;
 
     /** @param loop the event loop on which requests arrive */
     Routes(Vertx vertx, Context loop, PeerAccess peer, ApiOptions options, ConnectionLimiter connections) {
@@ -85,6 +90,10 @@ final class Routes {
         this.finalityTimes = new FinalityTimes(peer);
         this.readiness = Readiness.of(peer);
         this.finalStreams = new FinalStreams(vertx, peer, loop, connections::listens);
+        Attachments attachments = new Attachments(peer);
+        FileRoutes files = new FileRoutes(vertx, peer, attachments);
+        this.transfers = new FileTransfers(vertx, peer, files, FileTransfers.Bounds.OPERATOR);
+
         router.route().handler(gate::admit);
         if (peer.spec().membership().isPrivate()) {
             router.route().handler(this::admitMember);
@@ -94,6 +103,7 @@ final class Routes {
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
         statements(new StatementRoutes(peer));
+        files(files);
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
         changes(changes, new BanRoutes(peer));
@@ -105,7 +115,7 @@ final class Routes {
         route(PeerRoutes.FINAL_EVENTS)
                 .handler(context ->
                         finalStreams.open(context, () -> Future.succeededFuture(Optional.of(Visibility.ALL))));
-        proofs(new ProofRoutes(peer));
+        proofs(new ProofRoutes(peer, attachments));
         route(PeerRoutes.DESCRIPTION).handler(StaticDocument.description()::answer);
         route(PeerRoutes.PAGE).handler(StaticDocument.status()::answer);
         paths.answerOthers();
@@ -139,6 +149,10 @@ final class Routes {
 
     EventStream events() {
         return events;
+    }
+
+    FileTransfers transfers() {
+        return transfers;
     }
 
     ActivityRecorder activity() {
@@ -200,6 +214,16 @@ final class Routes {
         route(PeerRoutes.STATEMENT_PROOF).handler(statements::proof);
     }
 
+    private void files(FileRoutes files) {
+        serve(PeerRoutes.FILES, context -> files.files(context, FileAudience.OPERATOR));
+        serve(PeerRoutes.FILE, context -> files.file(context, FileAudience.OPERATOR));
+        serve(PeerRoutes.FILE_SPACE, context -> files.space(context, FileAudience.OPERATOR));
+        serve(PeerRoutes.CHECK_FILES, context -> files.check());
+        route(PeerRoutes.FILE_CONTENT).handler(context -> transfers.download(context, FileTransfers.Client.OPERATOR));
+        route(PeerRoutes.FILE_UPLOAD, gate::admitOwner)
+                .handler(context -> transfers.upload(context, FileTransfers.Client.OPERATOR));
+    }
+
     private void capsules(CapsuleMint mint) {
         serve(PeerRoutes.CAPSULE, context -> peer.ask(view -> LinkAnswers.capsule(mint.capsule(view), view)));
         serve(PeerRoutes.SPEC, context -> Future.succeededFuture(LedgerCodec.encode(peer.spec())));
@@ -254,7 +278,7 @@ final class Routes {
             paths.route(method, route.routerPath(), query).handler(admission);
         }
         Route admitted = paths.route(method, route.routerPath(), query);
-        return method.equals(HttpMethod.POST) || method.equals(HttpMethod.PUT)
+        return method.equals(HttpMethod.POST)
                 ? admitted.handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
                 : admitted;
     }

@@ -279,6 +279,90 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/files:
+    get:
+      operationId: files
+      summary: "Files, oldest first"
+      parameters:
+        - {name: ids, in: query, description: "up to 100 ids of files, separated by commas", schema: {type: string}}
+        - {name: owner, in: query, description: "an address", schema: {type: string}}
+        - {name: attachedTo, in: query, description: "up to 100 ids of payments and requests, separated by commas; none for documents", schema: {type: string}}
+        - {name: sha256, in: query, schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: name, in: query, description: "the name of a file, or of a folder", schema: {type: string}}
+        - {name: state, in: query, description: "all includes the erased ones", schema: {type: string, enum: [present, removed, all], default: present}}
+        - {name: few, in: query, description: "only those with too few copies", schema: {type: boolean, default: false}}
+        - {name: after, in: query, description: "the value of next in the previous page", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}}
+      responses:
+        "200": {description: "A page", content: {application/json: {schema: {$ref: "#/components/schemas/Files"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/files/{id}:
+    get:
+      operationId: file
+      summary: "One file, in any state"
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
+      responses:
+        "200": {description: "The file", content: {application/json: {schema: {$ref: "#/components/schemas/File"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/files/{id}/content:
+    get:
+      operationId: fileContent
+      summary: "The verified bytes of a file, from this peer or from others. The connection ends early if the rest is unavailable"
+      security: [{token: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: Range, in: header, description: "one range of bytes", schema: {type: string}}
+      responses:
+        "200": {description: "The file", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        "206": {description: "The range", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "416": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: uploadFile
+      summary: "Continue the upload of a listed file. Bytes at another offset than the next one are ignored, so an empty body asks where to resume"
+      security: [{token: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
+      requestBody: {description: "at most 4 MiB", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+      responses:
+        "200": {description: "How much the peer has", content: {application/json: {schema: {$ref: "#/components/schemas/Upload"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/file-space:
+    get:
+      operationId: fileSpace
+      summary: "The room for files at this peer"
+      parameters:
+        - {name: owner, in: query, description: "the first key of an account", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: bytes, in: query, description: "how much that account wants to add", schema: {type: integer, minimum: 0, default: 0}}
+      responses:
+        "200": {description: "The room", content: {application/json: {schema: {$ref: "#/components/schemas/FileSpace"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+  /v1/file-checks:
+    post:
+      operationId: checkFiles
+      summary: "Begin to verify all stored files and to audit all holders; files.activity.isChecking in the status tells the end"
+      security: [{token: []}]
+      responses:
+        "200": {description: "Begun", content: {application/json: {schema: {$ref: "#/components/schemas/FilesSummary"}}}}
+        "401": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/mempool:
     get:
       operationId: mempool
@@ -557,6 +641,102 @@ components:
         time: {type: string, format: date-time}
         kind: {type: string, enum: [payment, notarisation, inscription, stake, keys, administration, request]}
         transaction: {$ref: "#/components/schemas/Transaction"}
+      additionalProperties: false
+    Files:
+      type: object
+      required: [files, height]
+      properties:
+        files: {type: array, items: {$ref: "#/components/schemas/File"}}
+        next: {$ref: "#/components/schemas/Hash"}
+        height: {type: integer, minimum: 0, description: "of the last block that the list follows; 0 until the ledger has a file"}
+      additionalProperties: false
+    File:
+      type: object
+      required: [id, name, size, sha256, root, owner, ownerKey, transaction, time, state, storedBytes, isWhole, copies, holders, claimed, tooFew]
+      properties:
+        id: {$ref: "#/components/schemas/Hash"}
+        name: {type: string, description: "a relative path with slashes; chosen by the owner, and not unique"}
+        size: {type: integer, minimum: 0}
+        sha256: {$ref: "#/components/schemas/Hash"}
+        root: {type: string, pattern: "^[0-9a-f]{64}$", description: "of its hash tree (BEP 52)"}
+        owner: {type: string, description: "an address"}
+        ownerKey: {$ref: "#/components/schemas/Hash"}
+        attachedTo: {type: string, pattern: "^[0-9a-f]{64}$", description: "the id of a payment or of a request; absent for a document"}
+        transaction: {$ref: "#/components/schemas/Hash"}
+        time: {$ref: "#/components/schemas/Time"}
+        state: {type: string, enum: [present, removed, erased]}
+        removal:
+          type: object
+          required: [by, transaction, time, erasure, restorableByOwner, votes, votesNeeded]
+          properties:
+            by: {type: string, description: "an address"}
+            transaction: {$ref: "#/components/schemas/Hash"}
+            time: {$ref: "#/components/schemas/Time"}
+            erasure: {$ref: "#/components/schemas/Time"}
+            restorableByOwner: {type: boolean}
+            votes: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the administrators that want it erased at once"}
+            votesNeeded: {type: integer, minimum: 0}
+          additionalProperties: false
+        storedBytes: {type: integer, minimum: 0, description: "at this peer"}
+        isWhole: {type: boolean}
+        copies: {type: integer, minimum: 0, description: "those that this peer has verified, its own included"}
+        holders: {type: array, items: {$ref: "#/components/schemas/Node"}, description: "the linked peers that have passed an audit"}
+        claimed: {type: integer, minimum: 0, description: "the linked peers that say they have it whole"}
+        tooFew: {type: boolean}
+        refusal: {$ref: "#/components/schemas/FileObstacle"}
+      additionalProperties: false
+    FileObstacle:
+      type: object
+      description: "why a peer does not store a file"
+      required: [reason, words, remedy]
+      properties: {reason: {type: string, enum: [not-storing, share-full, quota-full, disk-full, disk-failed]}, words: {type: string}, remedy: {type: string}}
+      additionalProperties: false
+    Upload:
+      type: object
+      required: [received]
+      properties: {received: {type: integer, minimum: 0, description: "the offset at which to continue; the size only once the file is verified and on disk"}}
+      additionalProperties: false
+    FileSpace:
+      type: object
+      required: [quotaBytes, shareBytes, reserveBytes]
+      properties:
+        quotaBytes: {type: integer, minimum: 0}
+        usedBytes: {type: integer, minimum: 0}
+        shareBytes: {type: integer, minimum: 0, description: "what the files of a plain member may take"}
+        reserveBytes: {type: integer, minimum: 0, description: "free space that is left to the ledger"}
+        owner: {type: object, required: [usedBytes, limitBytes], properties: {usedBytes: {type: integer, minimum: 0}, limitBytes: {type: integer, minimum: 0}}, additionalProperties: false}
+        refusal: {$ref: "#/components/schemas/FileObstacle"}
+      additionalProperties: false
+    FilesSummary:
+      type: object
+      required: [count, bytes, whole, removed, quotaBytes, usedBytes, copiesMin, tooFew, scarce, activity]
+      properties:
+        count: {type: integer, minimum: 0, description: "of the files that are not removed"}
+        bytes: {type: integer, minimum: 0, description: "their size"}
+        whole: {type: integer, minimum: 0, description: "how many of them this peer has"}
+        removed: {type: integer, minimum: 0, description: "those that can still be restored"}
+        quotaBytes: {type: integer, minimum: 0}
+        usedBytes: {type: integer, minimum: 0}
+        copiesMin: {type: integer, minimum: 0}
+        tooFew: {type: integer, minimum: 0, description: "how many have fewer than copiesMin copies"}
+        scarce:
+          type: array
+          description: "the ten oldest of these"
+          items: {type: object, required: [id, name, copies], properties: {id: {$ref: "#/components/schemas/Hash"}, name: {type: string}, copies: {type: integer, minimum: 0}}, additionalProperties: false}
+        problem: {$ref: "#/components/schemas/FileObstacle"}
+        activity:
+          type: object
+          description: "counters since the start"
+          required: [partners, sentBytes, receivedBytes, auditsPassed, auditsFailed, damaged, isChecking]
+          properties:
+            partners: {type: integer, minimum: 0, description: "linked peers that exchange files"}
+            sentBytes: {type: integer, minimum: 0}
+            receivedBytes: {type: integer, minimum: 0}
+            auditsPassed: {type: integer, minimum: 0}
+            auditsFailed: {type: integer, minimum: 0}
+            damaged: {type: integer, minimum: 0, description: "how often a stored file was found damaged or missing"}
+            isChecking: {type: boolean}
+          additionalProperties: false
       additionalProperties: false
     Notarisations:
       type: object
@@ -837,6 +1017,7 @@ components:
         endpoints: {type: array, items: {type: string}}
         head: {$ref: "#/components/schemas/Head"}
         finality: {$ref: "#/components/schemas/Finality"}
+        files: {$ref: "#/components/schemas/FilesSummary"}
         sync: {$ref: "#/components/schemas/Sync"}
         links: {type: integer, minimum: 0}
         mining: {type: boolean, description: "whether the peer was told or appointed to extend the chain"}

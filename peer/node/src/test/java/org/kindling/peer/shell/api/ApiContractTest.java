@@ -129,7 +129,7 @@ final class ApiContractTest {
         List<ApiRoute<?, ?>> forms = routes().filter(other -> other.toString().equals(route.toString()))
                 .toList();
 
-        if (route.request() != Void.class) {
+        if (route.request().isRecord()) {
             assertSame(
                     JsonShape.anyOf(forms.stream().map(form -> JsonShape.of(form.request()))),
                     described(operation(route).getJsonObject("requestBody").getJsonObject("content")),

@@ -90,6 +90,7 @@ final class ApiIT {
         theProposals();
         theWallets();
         theBooks();
+        theFiles();
         theRest();
 
         assertThat(description.seen()).isEqualTo(description.operations());
@@ -149,6 +150,25 @@ final class ApiIT {
             assertThat(get("/v1/statement" + form).status()).as(form).isEqualTo(200);
         }
         assertThat(get("/v1/statement/proof").status()).isEqualTo(404);
+    }
+
+    private void theFiles() throws Exception {
+        String unknown = "/v1/files/" + NOWHERE.hex();
+        assertThat(get("/v1/files").json().getJsonArray("files")).isEmpty();
+        assertThat(get("/v1/files", "/v1/files?state=lost").status()).isEqualTo(400);
+        assertThat(get("/v1/files/{id}", unknown).json().getString("reason")).isEqualTo("unknown-file");
+        assertThat(get("/v1/files/{id}/content", unknown + "/content").status()).isEqualTo(401);
+        RawResponse upload =
+                peer.change("PUT", unknown + "/content").body(new byte[100]).send();
+        description.holdAgainst("PUT", "/v1/files/{id}/content", upload);
+        assertThat(upload.status()).isEqualTo(404);
+        assertThat(get("/v1/file-space", "/v1/file-space?bytes=1&owner=" + NOWHERE.hex())
+                        .json()
+                        .getJsonObject("refusal")
+                        .getString("reason"))
+                .as("in an open network")
+                .isEqualTo("not-storing");
+        assertThat(post("/v1/file-checks", "/v1/file-checks", "{}").status()).isEqualTo(200);
     }
 
     private void theProposals() throws Exception {

@@ -59,7 +59,8 @@ public final class StatusAnswers {
                 disk.map(health -> DiskAnswers.repairs(health.reports())),
                 Optional.of(RuleAnswers.of(view)),
                 history(view.history()),
-                Optional.of(OwnBuild.ANSWER));
+                Optional.of(OwnBuild.ANSWER),
+                view.files().map(FileAnswers::summary));
     }
 
     private static Optional<StatusAnswer.History> history(HistoryStatus status) {

@@ -4,9 +4,10 @@ import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.file.Attachments;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
@@ -34,8 +35,10 @@ public final class ProofRoutes {
 
     private final PeerAccess peer;
     private final Charter charter;
+    private final Attachments attachments;
 
-    public ProofRoutes(PeerAccess peer) {
+    public ProofRoutes(PeerAccess peer, Attachments attachments) {
+        this.attachments = attachments;
         this.peer = peer;
         this.charter = Charter.of(peer.spec());
     }
@@ -51,7 +54,8 @@ public final class ProofRoutes {
                 Parameters.hashes(context, "electorate", 1).stream().findFirst(),
                 Parameters.words(context, "with").contains("evidence"));
         KnownPayloads known = KnownPayloads.of(context);
-        Predicate<Transaction> isSent = transaction -> known.include(transaction) && visibility.shows(transaction);
+        BiPredicate<Index, Transaction> isSent = (index, transaction) -> known.include(transaction)
+                && (visibility.shows(transaction) || attachments.showsRecord(index, visibility, transaction));
         return peer.ask(view -> view.prove(accounts).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
                 .compose(state -> completed(state, request, transactions, isSent))
                 .map(ProofCodec::encode);
@@ -63,7 +67,7 @@ public final class ProofRoutes {
     }
 
     private Future<LedgerProof> completed(
-            LedgerProof state, ProofRequest request, List<Hash> transactions, Predicate<Transaction> isSent) {
+            LedgerProof state, ProofRequest request, List<Hash> transactions, BiPredicate<Index, Transaction> isSent) {
         Optional<Charter> sent =
                 Optional.of(charter).filter(any -> request.electorate().isEmpty());
         LedgerProof bare = state.with(sent, List.of(), List.of());
@@ -92,11 +96,12 @@ public final class ProofRoutes {
                         })));
     }
 
-    private static List<Inclusion> inclusions(Index index, List<Hash> ids, Predicate<Transaction> isSent, Height last) {
+    private static List<Inclusion> inclusions(
+            Index index, List<Hash> ids, BiPredicate<Index, Transaction> isSent, Height last) {
         return ids.stream()
                 .flatMap(id -> index
                         .transaction(id)
-                        .filter(location -> isSent.test(location.transaction()))
+                        .filter(location -> isSent.test(index, location.transaction()))
                         .flatMap(location -> index.inclusion(location.position(), last))
                         .stream())
                 .toList();

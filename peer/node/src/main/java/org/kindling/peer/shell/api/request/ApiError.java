@@ -26,6 +26,12 @@ public enum ApiError {
     UNKNOWN_BLOCK(Problem::notFound, "there is no block %s here; the newest is at /v1/head"),
     UNKNOWN_TRANSACTION(Problem::notFound, "transaction %s is neither pending nor in a known block"),
     UNKNOWN_REQUEST(Problem::notFound, "request %s is in no block; /v1/requests lists those that are"),
+    UNKNOWN_FILE(
+            Problem::notFound,
+            "file %s is in no block, is removed, or is not for this reader; /v1/files lists the files"),
+    ERASED_FILE(
+            Problem::notFound,
+            "file %s is erased on all peers; only a copy that was kept elsewhere can be added again"),
     UNKNOWN_INSTRUCTION(
             Problem::notFound, "unknown instruction '%s'; use mine, stop-mining, or befriend and unfriend with %s"),
     NO_VALIDATORS(Problem::notFound, "there are no validators in this network, so nothing can be staked"),
@@ -76,6 +82,15 @@ public enum ApiError {
     CONTAINS_SECRET(
             detail -> new Problem(409, "contains-secret", "The proof would show the secret", detail),
             "the secret of the network was renewed since the first day, so the proof would show it; if the auditor may know it, add --with-secret (secret=true); if not, do the same, and then run 'kindling member renew-secret' before you hand over the file"),
+    NOT_STORING(ApiError::fileRefused, "%s"),
+    SHARE_FULL(ApiError::fileRefused, "%s"),
+    QUOTA_FULL(ApiError::fileRefused, "%s"),
+    DISK_FULL(ApiError::fileRefused, "%s"),
+    WRONG_CONTENT(ApiError::fileRefused, "%s"),
+    WRONG_RANGE(detail -> new Problem(416, "wrong-range", "Range not satisfiable", detail), "the file has %s bytes"),
+    FILE_UNAVAILABLE(Problem::unavailable, "%s"),
+    TOO_MANY_TRANSFERS(
+            Problem::unavailable, "too many files are being transferred at once; try again when one has ended"),
     BUSY(Problem::unavailable, "%s"),
     STOPPED(Problem::unavailable, "%s"),
     STORAGE_FAILED(Problem::unavailable, "%s"),
@@ -117,6 +132,10 @@ public enum ApiError {
         this.kind = kind;
         this.text = text;
         this.names = List.of(names);
+    }
+
+    private static Problem fileRefused(String detail) {
+        return new Problem(422, "file-refused", "Refused", detail);
     }
 
     public Problem problem(Object... values) {

@@ -90,7 +90,11 @@ public final class Parameters {
         return Optional.of(new MempoolPage.Position(Long.parseLong(cursor.group(1)), Long.parseLong(cursor.group(2))));
     }
 
-    /** @param allowed what the parameter can be, for the error message */
+    /** A number of bytes in the query; 0 if it is absent. */
+    public static long bytes(RoutingContext context, String name) {
+        return number(context, name, "a number of bytes").orElse(0L);
+    }
+
     /** False if it is absent. */
     public static boolean flag(RoutingContext context, String name) {
         String text = context.queryParams().get(name);
@@ -100,6 +104,7 @@ public final class Parameters {
         return Boolean.parseBoolean(text);
     }
 
+    /** @param allowed what the parameter can be, for the error message */
     private static Optional<Long> number(RoutingContext context, String name, String allowed) {
         String text = context.queryParams().get(name);
         if (text == null) {

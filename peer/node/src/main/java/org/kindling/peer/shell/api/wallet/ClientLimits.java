@@ -40,7 +40,7 @@ final class ClientLimits {
 
     /** Whether the client has the points; otherwise the request is answered here. */
     boolean admits(RoutingContext context, Optional<PublicKey> member, double points) {
-        Bytes client = member.map(PublicKey::bytes).orElseGet(() -> host(context.request()));
+        Bytes client = client(context, member);
         TokenBucket known = buckets.get(client);
         TokenBucket bucket =
                 known == null ? new TokenBucket(POINTS_PER_SECOND, POINTS_MAX, clockMillis.getAsLong()) : known;
@@ -58,6 +58,10 @@ final class ClientLimits {
                                 "send fewer requests, or use another peer")
                         .answer(context));
         return false;
+    }
+
+    Bytes client(RoutingContext context, Optional<PublicKey> member) {
+        return member.map(PublicKey::bytes).orElseGet(() -> host(context.request()));
     }
 
     private Bytes host(HttpServerRequest request) {

@@ -24,6 +24,10 @@ import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
 import org.kindling.http.StandardHeaders;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.file.Attachments;
+import org.kindling.peer.shell.api.file.FileAudience;
+import org.kindling.peer.shell.api.file.FileRoutes;
+import org.kindling.peer.shell.api.file.FileTransfers;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -63,6 +67,8 @@ final class PublicRoutes {
     private final WalletSessions sessions;
     private final FinalityTimes finalityTimes;
     private final PrivateDebts debts;
+    private final WalletFileAccess fileAccess;
+    private final FileTransfers transfers;
     private final String addressPrefix;
 
     PublicRoutes(Vertx vertx, PeerAccess peer, ClientLimits limits, WalletSessions sessions, FinalStreams streams) {
@@ -73,16 +79,21 @@ final class PublicRoutes {
         this.finalityTimes = new FinalityTimes(peer);
         this.debts = new PrivateDebts(peer);
         this.addressPrefix = peer.spec().addressPrefix();
+        this.fileAccess = new WalletFileAccess(peer, debts);
+        Attachments attachments = new Attachments(peer);
+        FileRoutes files = new FileRoutes(vertx, peer, attachments);
+        this.transfers = new FileTransfers(vertx, peer, files, FileTransfers.Bounds.WALLETS);
         router.route().handler(this::admitAny).failureHandler(ApiHttp::ignoreClosed);
         router.get().method(HttpMethod.HEAD).handler(new WalletPage()::answer);
-        serveAnyone(SessionRoutes.CHALLENGE, FILE, context -> Future.succeededFuture(sessions.challenge()));
+        serveAnyone(SessionRoutes.CHALLENGE, FILE, context -> Future.succeededFuture(sessions.challenge(context)));
         serveAnyone(SessionRoutes.SIGN_IN, FROM_MEMORY, sessions::signIn);
         router.route("/v1/*").handler(this::admitMember);
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
         statements(new StatementRoutes(peer));
-        proofs(new ProofRoutes(peer), new WalletClocks(vertx, peer));
+        files(files);
+        proofs(new ProofRoutes(peer, attachments), new WalletClocks(vertx, peer));
         SubmissionRoutes submissions = new SubmissionRoutes(peer);
         forMembers(PeerRoutes.SUBMIT, FROM_MEMORY).handler(context -> submissions.submit(context, visibility(context)));
         forMembers(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {
@@ -101,6 +112,10 @@ final class PublicRoutes {
 
     Router router() {
         return router;
+    }
+
+    FileTransfers transfers() {
+        return transfers;
     }
 
     void close() {
@@ -199,6 +214,31 @@ final class PublicRoutes {
         });
     }
 
+    private void files(FileRoutes files) {
+        serveFiles(PeerRoutes.FILES, FROM_DISK, files::files);
+        serveFiles(PeerRoutes.FILE, FROM_DISK, files::file);
+        serveFiles(PeerRoutes.FILE_SPACE, FROM_MEMORY, files::space);
+        route(PeerRoutes.FILE_CONTENT, FROM_DISK)
+                .handler(context -> transfers.download(context, transferring(context)));
+        route(PeerRoutes.FILE_UPLOAD, FROM_MEMORY).handler(context -> transfers.upload(context, transferring(context)));
+    }
+
+    private <A> void serveFiles(
+            ApiRoute<?, A> route, double points, BiFunction<RoutingContext, FileAudience, Future<A>> handler) {
+        serveAnyone(
+                route,
+                points,
+                context -> fileAccess
+                        .audience(sessions.of(context.request()))
+                        .compose(audience -> handler.apply(context, audience)));
+    }
+
+    private FileTransfers.Client transferring(RoutingContext context) {
+        Optional<WalletSessions.Session> session = sessions.of(context.request());
+        return new FileTransfers.Client(
+                limits.client(context, session.map(WalletSessions.Session::key)), () -> fileAccess.audience(session));
+    }
+
     private void proofs(ProofRoutes proofs, WalletClocks clocks) {
         serveMembers(PeerRoutes.WALLETS, FROM_MEMORY, (context, any) -> proofs.wallets());
         serveMembers(
@@ -217,6 +257,7 @@ final class PublicRoutes {
         StandardHeaders.set(context.request(), System.currentTimeMillis());
         HttpServerResponse response = context.response()
                 .putHeader("Access-Control-Allow-Origin", "*")
+                .putHeader("Access-Control-Expose-Headers", "Content-Range")
                 .putHeader("Cache-Control", "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("Referrer-Policy", "no-referrer");
@@ -224,8 +265,8 @@ final class PublicRoutes {
             return;
         }
         if (context.request().method().equals(HttpMethod.OPTIONS)) {
-            response.putHeader("Access-Control-Allow-Methods", "GET, POST")
-                    .putHeader("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
+            response.putHeader("Access-Control-Allow-Methods", "GET, POST, PUT")
+                    .putHeader("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID, Range")
                     .putHeader("Access-Control-Max-Age", "7200")
                     .setStatusCode(204)
                     .end();

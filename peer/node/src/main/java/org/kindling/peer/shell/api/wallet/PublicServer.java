@@ -117,16 +117,18 @@ public final class PublicServer {
                     clock);
             // A connection of HTTP/2 outlives its streams, so it counts as busy only while it has one.
             FinalStreams streams = new FinalStreams(vertx, peer, context, connections::heard);
-            vertx.setPeriodic(SWEEP_MILLIS, timer -> {
-                streams.connections().forEach(connections::heard);
-                connections.sweep();
-            });
+
             PublicRoutes routes = new PublicRoutes(
                     vertx,
                     peer,
                     new ClientLimits(vertx, options.proxies(), clock),
                     new WalletSessions(peer, address::all, clock),
                     streams);
+            vertx.setPeriodic(SWEEP_MILLIS, timer -> {
+                streams.connections().forEach(connections::heard);
+                routes.transfers().connections().forEach(connections::heard);
+                connections.sweep();
+            });
             releases.add(streams::close);
             releases.add(routes::close);
             HttpServerOptions http = ApiHttp.options().setHost(options.host()).setPort(options.port());

@@ -129,8 +129,10 @@ final class WalletSessions {
                 .map(header -> sessions.get(hashed(header.substring(BEARER.length()))));
     }
 
-    ChallengeAnswer challenge() {
-        return new ChallengeAnswer(areNeeded() ? challenge(now() + CHALLENGE_MILLIS) : "");
+    ChallengeAnswer challenge(RoutingContext context) {
+        boolean isForFiles = Parameters.words(context, "for").contains("files")
+                && peer.spec().membership().isOn();
+        return new ChallengeAnswer(areNeeded() || isForFiles ? challenge(now() + CHALLENGE_MILLIS) : "");
     }
 
     private String challenge(long endMillis) {
@@ -221,7 +223,7 @@ final class WalletSessions {
         }
     }
 
-    private static RequestRejected refusal(Fault fault) {
+    static RequestRejected refusal(Fault fault) {
         return new RequestRejected(new Problem(403, fault.slug(), "Refused", fault.text() + "; " + fault.remedy()));
     }
 

@@ -1,0 +1,197 @@
+package org.kindling.peer.shell.api.file;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.kindling.api.file.UploadAnswer;
+import org.kindling.http.Problem;
+import org.kindling.peer.boundary.file.FileRefusal;
+import org.kindling.peer.boundary.file.FileReply;
+import org.kindling.peer.boundary.file.FileRequest;
+import org.kindling.peer.boundary.file.ListedFile;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.Content;
+
+/** Uploads and downloads of one listener, within its limits. Confined to one event loop. */
+public final class FileTransfers {
+
+    private static final long BODY_SECONDS = 60;
+    private static final long BUSY_MILLIS = 100;
+    private static final int BUSY_RETRIES_MAX = 50;
+
+    private final Vertx vertx;
+    private final PeerAccess peer;
+    private final FileRoutes files;
+    private final Bounds bounds;
+
+    /** The client of each open transfer. */
+    private final Map<HttpServerRequest, Bytes> open = new HashMap<>();
+
+    /**
+     * @param piecesAhead of one download
+     * @param bodyBytesMax of one upload
+     */
+    public record Bounds(int transfersMax, int perClientMax, int piecesAhead, int bodyBytesMax) {
+
+        public static final Bounds OPERATOR = new Bounds(
+                /* transfersMax= */ 32, /* perClientMax= */ 32, /* piecesAhead= */ 8, UploadAnswer.BYTES_MAX);
+
+        /** All wallets together leave a quarter of the reads of a peer to its operator. */
+        public static final Bounds WALLETS = new Bounds(
+                /* transfersMax= */ 48, /* perClientMax= */ 4, /* piecesAhead= */ 2, UploadAnswer.PUBLIC_BYTES_MAX);
+    }
+
+    /**
+     * Who transfers.
+     *
+     * @param id the same for all requests that share a limit
+     * @param audience asked again during a download; fails if the client may read no files
+     */
+    public record Client(Bytes id, Supplier<Future<FileAudience>> audience) {
+
+        public static final Client OPERATOR =
+                new Client(Bytes.EMPTY, () -> Future.succeededFuture(FileAudience.OPERATOR));
+    }
+
+    public FileTransfers(Vertx vertx, PeerAccess peer, FileRoutes files, Bounds bounds) {
+        this.vertx = vertx;
+        this.peer = peer;
+        this.files = files;
+        this.bounds = bounds;
+    }
+
+    /** Those with an open transfer, which are not idle however long ago their request came. */
+    public List<HttpConnection> connections() {
+        return open.keySet().stream().map(HttpServerRequest::connection).toList();
+    }
+
+    public void download(RoutingContext context, Client client) {
+        transfer(
+                context,
+                client,
+                file -> new FileDownload(
+                                context,
+                                file.entry(),
+                                new FileDownload.Source(
+                                        piece -> ask(
+                                                        file,
+                                                        new FileRequest.Read(
+                                                                file.entry().content(), piece),
+                                                        BUSY_RETRIES_MAX)
+                                                .map(reply -> ((FileReply.Piece) reply).bytes()),
+                                        bounds.piecesAhead(),
+                                        () -> permitted(file.id(), client)))
+                        .run());
+    }
+
+    /** Must be called before the body arrives, which is read only once the upload is permitted. */
+    public void upload(RoutingContext context, Client client) {
+        long offset = Parameters.bytes(context, "offset");
+        transfer(
+                context,
+                client,
+                file -> body(context.request())
+                        .compose(bytes -> {
+                            Content content = file.entry().content();
+                            if (offset + bytes.size() > content.size()) {
+                                throw Parameters.bad("offset", "the file has only " + content.size() + " bytes");
+                            }
+                            return content.size() == 0
+                                    ? Future.succeededFuture(0L)
+                                    : ask(file, new FileRequest.Upload(content, offset, bytes), BUSY_RETRIES_MAX)
+                                            .map(reply -> ((FileReply.Received) reply).bytes());
+                        })
+                        .onSuccess(received -> ApiReply.json(context, 200, new UploadAnswer(received))));
+    }
+
+    private void transfer(RoutingContext context, Client client, Function<ListedFile, Future<?>> work) {
+        Hash id = FileRoutes.id(context);
+        HttpServerRequest request = context.request();
+        if (!request.isEnded()) {
+            request.pause();
+        }
+        permitted(id, client)
+                .compose(file -> {
+                    if (open.size() >= bounds.transfersMax()
+                            || Collections.frequency(open.values(), client.id()) >= bounds.perClientMax()) {
+                        throw ApiError.TOO_MANY_TRANSFERS.rejection();
+                    }
+                    open.put(request, client.id());
+                    return work.apply(file);
+                })
+                .onComplete(ended -> {
+                    open.remove(request);
+                    if (!request.isEnded()) {
+                        request.handler(ignored -> {}).resume();
+                    }
+                    if (ended.succeeded()) {
+                        return;
+                    }
+                    if (context.response().headWritten()) {
+                        context.response().reset();
+                    } else {
+                        ApiReply.failure(context, ended.cause());
+                    }
+                });
+    }
+
+    private Future<ListedFile> permitted(Hash id, Client client) {
+        return client.audience().get().compose(audience -> files.transferable(id, audience));
+    }
+
+    private Future<Bytes> body(HttpServerRequest request) {
+        if (request.isEnded() || request.response().closed()) {
+            return Future.succeededFuture(Bytes.EMPTY);
+        }
+        if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
+            request.response().writeContinue();
+        }
+        Promise<Bytes> whole = Promise.promise();
+        Buffer body = Buffer.buffer();
+        request.exceptionHandler(whole::tryFail)
+                .endHandler(end -> whole.tryComplete(Bytes.wrap(body.getBytes())))
+                .handler(part -> {
+                    if (body.length() + part.length() > bounds.bodyBytesMax()) {
+                        whole.tryFail(new RequestRejected(new Problem(
+                                413,
+                                "too-large",
+                                "Too large",
+                                "a body has at most " + bounds.bodyBytesMax()
+                                        + " bytes; send the file in parts, each with its offset")));
+                    } else {
+                        body.appendBuffer(part);
+                    }
+                })
+                .resume();
+        return whole.future().timeout(BODY_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Fails with the problem of a refusal. */
+    private Future<FileReply> ask(ListedFile file, FileRequest request, int retries) {
+        return peer.files(request).compose(reply -> {
+            if (!(reply instanceof FileReply.Refused refused)) {
+                return Future.succeededFuture(reply);
+            }
+            return refused.reason() == FileRefusal.BUSY && retries > 0
+                    ? vertx.timer(BUSY_MILLIS).compose(due -> ask(file, request, retries - 1))
+                    : files.refuse(file.id(), refused.reason());
+        });
+    }
+}

@@ -1,0 +1,24 @@
+package org.kindling.api.file;
+
+import java.util.Optional;
+
+/**
+ * The room for files at one peer.
+ *
+ * @param usedBytes of the quota; absent for a plain member while debts are private
+ * @param shareBytes what the files of a plain member may take
+ * @param reserveBytes free space that is left to the ledger
+ * @param owner present if the request names one
+ * @param refusal why the bytes of the request would not fit
+ */
+public record FileSpaceAnswer(
+        long quotaBytes,
+        Optional<Long> usedBytes,
+        long shareBytes,
+        long reserveBytes,
+        Optional<Share> owner,
+        Optional<FileObstacle> refusal) {
+
+    /** What the files of one owner take, and may take. */
+    public record Share(long usedBytes, long limitBytes) {}
+}

@@ -1,0 +1,5 @@
+/** Answers about files: what the ledger lists, and what a peer knows of their copies. */
+@NullMarked
+package org.kindling.api.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,244 @@
+package org.kindling.client.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FileSizes;
+import org.kindling.api.file.FileSpaceAnswer;
+import org.kindling.client.http.ProblemException;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.Content;
+import org.kindling.protocol.file.FileEntry;
+import org.kindling.protocol.file.FileHasher;
+import org.kindling.protocol.file.FileRecord;
+
+/** One call that adds files: hashes them, asks for room, and then alternates between records and uploads. */
+final class FileAddition {
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final FilePeer peer;
+    private final SharedFiles files;
+    private final FileSigner signer;
+    private final FileProgress progress;
+    private final Optional<Hash> attachedTo;
+    private final Map<Hash, Hashed> byId = new LinkedHashMap<>();
+    private final Set<Content> offered = new HashSet<>();
+    private final List<Hash> transactions = new ArrayList<>();
+    private long uploadedBytes;
+
+    private record Hashed(Hash id, Path path, FileEntry entry) {}
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    FileAddition(
+            FilePeer peer, SharedFiles files, FileSigner signer, FileProgress progress, Optional<Hash> attachedTo) {
+        this.peer = peer;
+        this.files = files;
+        this.signer = signer;
+        this.progress = progress;
+        this.attachedTo = attachedTo;
+    }
+
+    SharedFiles.Added run(List<LocalFile> local) throws IOException {
+        long bytes = 0;
+        for (LocalFile file : local) {
+            bytes += file.checkedSize();
+        }
+        // An earlier peer is noticed before the files are read.
+        files.space(signer.owner(), 0);
+        StageCounter hashing = new StageCounter(progress, FileProgress.Stage.HASHING, bytes);
+        FileWorkers.map(local, file -> hashed(file, hashing)).forEach(file -> byId.putIfAbsent(file.id(), file));
+
+        List<FileAnswer> known = files.find(List.copyOf(byId.keySet()));
+        List<FileAnswer> present = known.stream()
+                .filter(file -> file.state() == FileAnswer.State.PRESENT)
+                .toList();
+        Map<Hash, Hashed> missing = new LinkedHashMap<>(byId);
+        present.forEach(file -> missing.remove(file.id()));
+        requireRestorable(known);
+        requireRoom(known, missing.values());
+
+        int unrecorded =
+                record(present, missing.values().stream().map(Hashed::entry).toList());
+        return new SharedFiles.Added(
+                files.find(List.copyOf(byId.keySet())).stream()
+                        .filter(file -> file.state() == FileAnswer.State.PRESENT)
+                        .toList(),
+                present.size(),
+                unrecorded,
+                List.copyOf(transactions),
+                uploadedBytes);
+    }
+
+    private Hashed hashed(LocalFile file, StageCounter counter) throws IOException {
+        FileEntry entry = hash(file.path(), file.name(), counter);
+        return new Hashed(id(entry), file.path(), entry);
+    }
+
+    static FileEntry hash(Path path, String name, StageCounter counter) throws IOException {
+        FileHasher hasher = new FileHasher();
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (FileChannel channel = FileChannel.open(path);
+                InputStream in = Channels.newInputStream(channel)) {
+            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                hasher.add(buffer, 0, length);
+                counter.add(length);
+            }
+        }
+        return hasher.finish(name);
+    }
+
+    private Hash id(FileEntry entry) {
+        return new FileRecord.Add(List.of(entry), attachedTo).id(signer.owner(), entry);
+    }
+
+    private void requireRestorable(List<FileAnswer> known) throws IOException {
+        files.requirePermitted(
+                signer,
+                FileRecord.Change.Kind.RESTORE,
+                known.stream()
+                        .filter(file -> file.state() == FileAnswer.State.REMOVED)
+                        .toList());
+    }
+
+    /** The peer has reserved room for what it lists already, or refuses that at the upload. */
+    private void requireRoom(List<FileAnswer> known, Collection<Hashed> missing) throws IOException {
+        Set<Content> reserved = known.stream()
+                .filter(file -> file.state() != FileAnswer.State.ERASED)
+                .map(file -> file.entry().content())
+                .collect(Collectors.toSet());
+        long bytes = missing.stream()
+                .map(file -> file.entry().content())
+                .distinct()
+                .filter(content -> !reserved.contains(content))
+                .mapToLong(Content::size)
+                .sum();
+        if (bytes > 0) {
+            peer.call(route -> {
+                FileSpaceAnswer space = route.call(SharedFiles.spaceOf(signer.owner(), bytes));
+                if (space.refusal().isPresent()) {
+                    throw new FileException(
+                            FileException.Reason.NO_ROOM,
+                            "no room for " + FileSizes.words(bytes) + ": "
+                                    + space.refusal().get().words() + "; nothing was sent; "
+                                    + space.refusal().get().remedy());
+                }
+                return space;
+            });
+        }
+    }
+
+    /** Uploads the files of one record while the next one waits for its block. Returns how many stay unrecorded. */
+    private int record(List<FileAnswer> present, List<FileEntry> missing) throws IOException {
+        StageCounter recording = new StageCounter(progress, FileProgress.Stage.RECORDING, missing.size());
+        StageCounter uploading = new StageCounter(
+                progress,
+                FileProgress.Stage.UPLOADING,
+                byId.values().stream()
+                        .map(file -> file.entry().content())
+                        .distinct()
+                        .mapToLong(Content::size)
+                        .sum());
+        Deque<FileRecord.Add> records = new ArrayDeque<>(FileRecord.Add.all(missing, attachedTo));
+        List<FileAnswer> listed = present;
+        int left = missing.size();
+        while (!records.isEmpty()) {
+            List<FileEntry> entries = records.element().files();
+            Optional<Hash> sent;
+            try {
+                sent = signer.send(records.remove().inscription());
+            } catch (IOException e) {
+                if (!isOverFreeBytes(e)) {
+                    throw e;
+                }
+                if (entries.size() > 1) {
+                    records.addFirst(
+                            new FileRecord.Add(entries.subList(entries.size() / 2, entries.size()), attachedTo));
+                    records.addFirst(new FileRecord.Add(entries.subList(0, entries.size() / 2), attachedTo));
+                    continue;
+                }
+                upload(listed, uploading);
+                throw new FileException(
+                        FileException.Reason.FREE_BYTES_USED_UP,
+                        (byId.size() - left) + " of " + byId.size()
+                                + " files are stored; the names of the others exceed what this account may write today without a fee;"
+                                + " add the same files again after midnight UTC, or with a fee of one unit per KiB, and only the rest is sent");
+            }
+            if (sent.isEmpty()) {
+                break;
+            }
+            transactions.add(sent.get());
+            recording.add(0);
+            upload(listed, uploading);
+            peer.await(sent.get());
+            listed = listed(entries);
+            left -= entries.size();
+            recording.add(entries.size());
+        }
+        upload(listed, uploading);
+        return left;
+    }
+
+    private static boolean isOverFreeBytes(@Nullable Throwable failure) {
+        return failure != null
+                && (failure instanceof ProblemException problem
+                        ? problem.is(Fault.QUOTA_USED_UP)
+                        : isOverFreeBytes(failure.getCause()));
+    }
+
+    private List<FileAnswer> listed(List<FileEntry> entries) throws IOException {
+        List<FileAnswer> listed = files.find(entries.stream().map(this::id).toList());
+        if (listed.stream()
+                        .filter(file -> file.state() == FileAnswer.State.PRESENT)
+                        .count()
+                < entries.size()) {
+            throw new FileException(
+                    FileException.Reason.UNLISTED,
+                    "the ledger does not list all files of transaction "
+                            + transactions.get(transactions.size() - 1).hex()
+                            + "; the account or the network has as many files as it may have, so remove some");
+        }
+        return listed;
+    }
+
+    /** Files with the same bytes are uploaded once. */
+    private void upload(List<FileAnswer> listed, StageCounter counter) throws IOException {
+        List<FileAnswer> lacking = new ArrayList<>();
+        for (FileAnswer file : listed) {
+            if (offered.add(file.entry().content())) {
+                if (file.isWhole()) {
+                    counter.add(file.size());
+                } else {
+                    lacking.add(file);
+                }
+            }
+        }
+        for (long sent : FileWorkers.map(
+                lacking,
+                file -> new FileUpload(
+                                peer,
+                                file,
+                                Objects.requireNonNull(byId.get(file.id())).path(),
+                                counter)
+                        .run())) {
+            uploadedBytes += sent;
+        }
+    }
+}

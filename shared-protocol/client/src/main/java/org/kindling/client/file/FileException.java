@@ -1,0 +1,42 @@
+package org.kindling.client.file;
+
+import java.io.IOException;
+
+/** Work on files has stopped; the message says why, and what to do. */
+public final class FileException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Why it has stopped. */
+    public enum Reason {
+        /** The peer is of a release without files. */
+        PEER_TOO_OLD,
+        /** The peer would not store the files; nothing was sent. */
+        NO_ROOM,
+        /** The free bytes of today do not suffice for all records; a repetition continues. */
+        FREE_BYTES_USED_UP,
+        /** A local file cannot be added: its name, its kind or its size. */
+        UNSUITABLE,
+        /** The bytes are not those that the ledger lists. */
+        WRONG_CONTENT,
+        /** The ledger does not list the file, or it is erased. */
+        UNLISTED,
+        /** The account may not change the file in this way; nothing was sent. */
+        NOT_PERMITTED,
+        /** The target has other content, is a link, or is being written by another program. */
+        TARGET_TAKEN,
+        /** The time is over, and too few peers have passed an audit. */
+        TOO_FEW_COPIES
+    }
+
+    private final Reason reason;
+
+    FileException(Reason reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,104 @@
+package org.kindling.client.file;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.UploadAnswer;
+import org.kindling.client.http.ProblemException;
+
+/** Sends the bytes of one listed file, from where the peer has stopped. */
+final class FileUpload {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** After the last part the peer reads the whole file, at least this fast. */
+    private static final long VERIFIED_BYTES_PER_SECOND = 10 << 20;
+
+    /** How often a peer may fall back to an earlier offset, as after a restart, without getting further. */
+    private static final int SETBACKS_MAX = 32;
+
+    private final FilePeer peer;
+    private final FileAnswer file;
+    private final Path path;
+    private final StageCounter counter;
+    private long offset;
+    private long sent;
+
+    FileUpload(FilePeer peer, FileAnswer file, Path path, StageCounter counter) {
+        this.peer = peer;
+        this.file = file;
+        this.path = path;
+        this.counter = counter;
+    }
+
+    /** @return the bytes that were sent */
+    long run() throws IOException {
+        try (FileChannel in = FileChannel.open(path)) {
+            // What the peer had before may have been wrong; it has discarded that after the first failure.
+            if (!isAccepted(in) && !isAccepted(in)) {
+                throw changed();
+            }
+            return sent;
+        }
+    }
+
+    private boolean isAccepted(FileChannel in) throws IOException {
+        try {
+            if (file.size() > peer.uploadBytes()) {
+                send(new byte[0]);
+            }
+            long furthest = offset;
+            for (int setbacks = 0; offset < file.size(); furthest = Math.max(furthest, offset)) {
+                long before = offset;
+                send(read(in));
+                setbacks = offset > furthest ? 0 : setbacks + (offset > before ? 0 : 1);
+                if (setbacks > SETBACKS_MAX) {
+                    throw new IOException("the peer does not take the bytes of '" + file.name()
+                            + "'; repeat the upload, or use another peer");
+                }
+            }
+            return true;
+        } catch (ProblemException refused) {
+            if (!refused.code().equals("wrong-content")) {
+                throw refused;
+            }
+            moveTo(0);
+            return false;
+        }
+    }
+
+    private byte[] read(FileChannel in) throws IOException {
+        byte[] part = new byte[(int) Math.min(peer.uploadBytes(), file.size() - offset)];
+        ByteBuffer rest = ByteBuffer.wrap(part);
+        while (rest.hasRemaining()) {
+            if (in.read(rest, offset + rest.position()) < 0) {
+                throw changed();
+            }
+        }
+        return part;
+    }
+
+    private void send(byte[] part) throws IOException {
+        Duration timeout = TIMEOUT.plusSeconds(file.size() / VERIFIED_BYTES_PER_SECOND);
+        UploadAnswer answer = peer.call(route ->
+                route.upload(PeerRoutes.FILE_UPLOAD.at(file.id().hex()).with("offset", offset), part, timeout));
+        sent += part.length;
+        moveTo(Math.max(0, Math.min(file.size(), answer.received())));
+    }
+
+    private void moveTo(long next) {
+        counter.add(next - offset);
+        offset = next;
+    }
+
+    private FileException changed() {
+        return new FileException(
+                FileException.Reason.WRONG_CONTENT,
+                "'" + path + "' has changed while it was added; add it again, and remove file "
+                        + file.id().hex() + ", which has no content");
+    }
+}

@@ -1,0 +1,354 @@
+package org.kindling.client.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FileSpaceAnswer;
+import org.kindling.api.file.FilesAnswer;
+import org.kindling.api.file.FilesSummary;
+import org.kindling.api.member.RoleName;
+import org.kindling.client.http.Backoff;
+import org.kindling.client.http.ProblemException;
+import org.kindling.files.Draft;
+import org.kindling.files.FileHash;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileRecord;
+
+/**
+ * The files of a network. The ledger lists names and hashes, and peers store the bytes.
+ *
+ * <p>Immutable and thread-safe. Every call blocks, and may be repeated after any failure: it then does only the rest.
+ */
+public final class SharedFiles {
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+
+    private final FilePeer peer;
+    private final FileProgress progress;
+
+    /**
+     * @param files those that are listed and whole at the peer, in the order of the call
+     * @param known how many of them were listed before
+     * @param unrecorded how many are left, because a record waits for further signers
+     * @param transactions the new records; they are in blocks, which may not be final yet
+     */
+    public record Added(
+            List<FileAnswer> files, int known, int unrecorded, List<Hash> transactions, long uploadedBytes) {}
+
+    /**
+     * @param files as they are afterwards
+     * @param unrecorded how many are unchanged, because a record waits for further signers
+     * @param transactions none if there was nothing to change
+     */
+    public record Changed(List<FileAnswer> files, int unrecorded, List<Hash> transactions) {}
+
+    /** @param wasThere whether the path had this content already */
+    public record Saved(FileAnswer file, Path path, boolean wasThere) {}
+
+    /** What happens to a file with other content at the target. */
+    public enum Existing {
+        KEEP,
+        REPLACE
+    }
+
+    public SharedFiles(FilePeer peer) {
+        this(peer, FileProgress.NONE);
+    }
+
+    private SharedFiles(FilePeer peer, FileProgress progress) {
+        this.peer = peer;
+        this.progress = progress;
+    }
+
+    public SharedFiles withProgress(FileProgress listener) {
+        return new SharedFiles(peer, listener);
+    }
+
+    /** Oldest first. */
+    public List<FileAnswer> list(FileQuery query) throws IOException {
+        ApiRoute.Target<Void, FilesAnswer> first = query.target().with("count", FilesAnswer.COUNT_MAX);
+        try {
+            FilesAnswer page = peer.page(first);
+            Map<Hash, FileAnswer> found = new LinkedHashMap<>();
+            while (true) {
+                int before = found.size();
+                page.files().forEach(file -> found.put(file.id(), file));
+                // A peer cannot keep this loop going with pages that have nothing new.
+                if (page.next().isEmpty() || found.size() == before) {
+                    return List.copyOf(found.values());
+                }
+                page = peer.page(first.with("after", page.next().get().hex()));
+            }
+        } catch (ProblemException e) {
+            throw explained(e);
+        }
+    }
+
+    /** In any state; empty if the ledger does not list it. */
+    public Optional<FileAnswer> find(Hash id) throws IOException {
+        return find(List.of(id)).stream().findFirst();
+    }
+
+    /** In the order of the ids, without the unknown ones. */
+    public List<FileAnswer> find(List<Hash> ids) throws IOException {
+        Map<Hash, FileAnswer> found = new HashMap<>();
+        for (List<Hash> part : parts(ids)) {
+            list(FileQuery.ALL.withIds(part)).forEach(file -> found.put(file.id(), file));
+        }
+        return ids.stream().flatMap(id -> Stream.ofNullable(found.get(id))).toList();
+    }
+
+    private static List<List<Hash>> parts(List<Hash> ids) {
+        return IntStream.iterate(0, from -> from < ids.size(), from -> from + FilesAnswer.IDS_MAX)
+                .mapToObj(from -> ids.subList(from, Math.min(ids.size(), from + FilesAnswer.IDS_MAX)))
+                .toList();
+    }
+
+    /** The room at the peer, and whether so many further bytes of the account with this first key would fit. */
+    public FileSpaceAnswer space(PublicKey owner, long bytes) throws IOException {
+        return call(route -> route.call(spaceOf(owner, bytes)));
+    }
+
+    static ApiRoute.Target<Void, FileSpaceAnswer> spaceOf(PublicKey owner, long bytes) {
+        return PeerRoutes.FILE_SPACE.at().with("owner", owner.hex()).with("bytes", bytes);
+    }
+
+    /** Adds documents, which all members may read. It returns when one peer has them: see {@link #awaitCopies}. */
+    public Added add(FileSigner signer, List<LocalFile> files) throws IOException {
+        return new FileAddition(peer, this, signer, progress, Optional.empty()).run(files);
+    }
+
+    /** As {@link #add}, for the receipts of a payment or of a request with this id. */
+    public Added attach(FileSigner signer, List<LocalFile> files, Hash paymentOrRequest) throws IOException {
+        return new FileAddition(peer, this, signer, progress, Optional.of(paymentOrRequest)).run(files);
+    }
+
+    /**
+     * Waits until so many other peers have passed an audit of each file, and returns the files as they are then.
+     *
+     * @param timeout for which no further file may reach that number
+     */
+    public List<FileAnswer> awaitCopies(List<FileAnswer> files, int others, Duration timeout) throws IOException {
+        StageCounter counter = new StageCounter(progress, FileProgress.Stage.COPYING, files.size());
+        List<FileAnswer> copied = new ArrayList<>();
+        for (List<Hash> part : parts(files.stream().map(FileAnswer::id).toList())) {
+            Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+            long sinceNanos = System.nanoTime();
+            for (int done = 0; ; backoff.pause()) {
+                List<FileAnswer> now = existing(part);
+                List<FileAnswer> lacking = now.stream()
+                        .filter(file -> file.size() > 0 && file.otherCopies() < others)
+                        .toList();
+                int more = Math.max(0, now.size() - lacking.size() - done);
+                counter.add(more);
+                done += more;
+                if (lacking.isEmpty()) {
+                    copied.addAll(now);
+                    break;
+                }
+                sinceNanos = more > 0 ? System.nanoTime() : sinceNanos;
+                if (Duration.ofNanos(System.nanoTime() - sinceNanos).compareTo(timeout) >= 0) {
+                    throw new FileException(
+                            FileException.Reason.TOO_FEW_COPIES,
+                            "'" + lacking.get(0).name() + "' has "
+                                    + lacking.get(0).otherCopies() + " of "
+                                    + others + " copies at other peers after " + timeout.toSeconds()
+                                    + " s; copying goes on; wait again, or start more peers that have room for it");
+                }
+            }
+        }
+        return copied;
+    }
+
+    /**
+     * Saves files under their names in a folder, which no name can leave. Characters and names that Windows forbids
+     * get an underscore, and the second file of a name gets the beginning of its id.
+     */
+    public List<Saved> get(List<FileAnswer> files, Path folder, Existing existing) throws IOException {
+        TargetFolder targets = new TargetFolder(folder);
+        Map<Hash, Saved> planned = new LinkedHashMap<>();
+        for (FileAnswer file : files) {
+            if (!planned.containsKey(file.id())) {
+                planned.put(file.id(), plan(unerased(file), targets.place(file), existing));
+            }
+        }
+        return save(List.copyOf(planned.values()), existing);
+    }
+
+    /** Saves one file at this path. Like {@link #get}, it resumes, and gives the name only to verified bytes. */
+    public Saved getAs(FileAnswer file, Path target, Existing existing) throws IOException {
+        return save(List.of(plan(unerased(file), target, existing)), existing).get(0);
+    }
+
+    private static Saved plan(FileAnswer file, Path target, Existing existing) throws IOException {
+        boolean isSame = Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)
+                && Files.size(target) == file.size()
+                && FileHash.sha256(target).equals(file.sha256());
+        boolean isReplaced = existing == Existing.REPLACE && !Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS);
+        if (Draft.isTaken(target) && !isSame && !isReplaced) {
+            throw new FileException(
+                    FileException.Reason.TARGET_TAKEN,
+                    "'" + target
+                            + "' exists with other content, so nothing was saved; move it away, or choose another folder");
+        }
+        return new Saved(file, target, isSame);
+    }
+
+    private List<Saved> save(List<Saved> planned, Existing existing) throws IOException {
+        List<Saved> lacking =
+                planned.stream().filter(saved -> !saved.wasThere()).toList();
+        StageCounter counter = new StageCounter(
+                progress,
+                FileProgress.Stage.DOWNLOADING,
+                lacking.stream().mapToLong(saved -> saved.file().size()).sum());
+        FileWorkers.map(lacking, saved -> {
+            Path whole = PartialFile.fetch(peer, saved.file(), saved.path(), counter);
+            if (existing == Existing.REPLACE) {
+                Files.move(whole, saved.path(), StandardCopyOption.ATOMIC_MOVE);
+            } else {
+                Draft.moveExclusively(whole, saved.path());
+            }
+            return saved;
+        });
+        return planned;
+    }
+
+    /** Removes files, as their owner or as an administrator. They can be restored for 30 days. */
+    public Changed remove(FileSigner signer, List<Hash> ids) throws IOException {
+        return change(signer, FileRecord.Change.Kind.REMOVE, ids);
+    }
+
+    public Changed restore(FileSigner signer, List<Hash> ids) throws IOException {
+        return change(signer, FileRecord.Change.Kind.RESTORE, ids);
+    }
+
+    /** Removes files, and votes as an administrator to erase them at once; they are erased with the last vote. */
+    public Changed erase(FileSigner signer, List<Hash> ids) throws IOException {
+        return change(signer, FileRecord.Change.Kind.ERASE, ids);
+    }
+
+    private Changed change(FileSigner signer, FileRecord.Change.Kind kind, List<Hash> ids) throws IOException {
+        List<Hash> distinct = ids.stream().distinct().toList();
+        List<FileAnswer> open = (kind == FileRecord.Change.Kind.RESTORE ? existing(distinct) : listed(distinct))
+                .stream()
+                        .filter(file -> switch (kind) {
+                            case REMOVE -> file.state() == FileAnswer.State.PRESENT;
+                            case RESTORE -> file.state() == FileAnswer.State.REMOVED;
+                            case ERASE ->
+                                file.state() != FileAnswer.State.ERASED
+                                        && file.removal()
+                                                .filter(removal ->
+                                                        removal.votes().contains(signer.owner()))
+                                                .isEmpty();
+                        })
+                        .toList();
+        requirePermitted(signer, kind, open);
+        List<Hash> transactions = new ArrayList<>();
+        int left = open.size();
+        for (FileRecord.Change record :
+                FileRecord.Change.all(kind, open.stream().map(FileAnswer::id).toList())) {
+            Optional<Hash> sent = signer.send(record.inscription());
+            if (sent.isEmpty()) {
+                break;
+            }
+            transactions.add(sent.get());
+            peer.await(sent.get());
+            left -= record.files().size();
+        }
+        return new Changed(find(distinct), left, List.copyOf(transactions));
+    }
+
+    /** Rationale: the ledger accepts any record, and one without permission has no effect. */
+    void requirePermitted(FileSigner signer, FileRecord.Change.Kind kind, List<FileAnswer> files) throws IOException {
+        Optional<FileAnswer> foreign = files.stream()
+                .filter(file -> kind == FileRecord.Change.Kind.ERASE
+                        || !file.ownerKey().equals(signer.owner())
+                        || file.removal()
+                                .filter(removal -> !removal.restorableByOwner())
+                                .isPresent())
+                .findFirst();
+        if (foreign.isEmpty()
+                || call(route -> route.find(PeerRoutes.MEMBER.at(signer.owner().hex())))
+                        .filter(member -> member.role() == RoleName.ADMIN)
+                        .isPresent()) {
+            return;
+        }
+        String name = "'" + foreign.get().name() + "'";
+        String rule = switch (kind) {
+            case REMOVE -> "only its owner or an administrator removes " + name;
+            case RESTORE ->
+                foreign.get().ownerKey().equals(signer.owner())
+                        ? "an administrator has removed " + name + ", so only an administrator restores it"
+                        : "only its owner or an administrator restores " + name;
+            case ERASE -> "only administrators erase " + name + " at once; a removed file is erased after 30 days";
+        };
+        throw new FileException(FileException.Reason.NOT_PERMITTED, rule + "; nothing was sent");
+    }
+
+    private List<FileAnswer> listed(List<Hash> ids) throws IOException {
+        List<FileAnswer> found = find(ids);
+        for (int i = 0; i < ids.size(); i++) {
+            if (i == found.size() || !found.get(i).id().equals(ids.get(i))) {
+                throw new FileException(
+                        FileException.Reason.UNLISTED,
+                        "the peer lists no file " + ids.get(i).hex());
+            }
+        }
+        return found;
+    }
+
+    private List<FileAnswer> existing(List<Hash> ids) throws IOException {
+        List<FileAnswer> found = listed(ids);
+        for (FileAnswer file : found) {
+            unerased(file);
+        }
+        return found;
+    }
+
+    private static FileAnswer unerased(FileAnswer file) throws FileException {
+        if (file.state() == FileAnswer.State.ERASED) {
+            throw new FileException(
+                    FileException.Reason.UNLISTED,
+                    "'" + file.name()
+                            + "' is erased on all peers; only a copy that was kept elsewhere can be added again");
+        }
+        return file;
+    }
+
+    /** Has the peer verify all that it stores and audit all holders; {@code files} in its status tells the end. */
+    public FilesSummary check() throws IOException {
+        return call(route -> route.call(PeerRoutes.CHECK_FILES.at()));
+    }
+
+    private <T> T call(FilePeer.Call<T> call) throws IOException {
+        try {
+            return peer.call(call);
+        } catch (ProblemException e) {
+            throw explained(e);
+        }
+    }
+
+    private static IOException explained(ProblemException problem) {
+        return problem.isUnknownPath()
+                ? new FileException(
+                        FileException.Reason.PEER_TOO_OLD,
+                        "this peer is of a release without files; nothing was sent; update it, or use another peer")
+                : problem;
+    }
+}

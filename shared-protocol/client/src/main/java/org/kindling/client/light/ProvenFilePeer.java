@@ -1,0 +1,142 @@
+package org.kindling.client.light;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FilesAnswer;
+import org.kindling.client.file.FilePeer;
+import org.kindling.client.http.Backoff;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileEntry;
+import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofRefused;
+
+/**
+ * Reaches files through public listeners. Name, size, hashes, owner and attachment of each file are proven; its state
+ * and its copies are the word of a peer, which can also leave a file out.
+ */
+record ProvenFilePeer(VerifiedClient client, PublicPeers peers) implements FilePeer {
+
+    /** Small enough for a slow line, because a listener waits a minute for a body. */
+    private static final int UPLOAD_BYTES = 512 << 10;
+
+    private static final Duration FINAL_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+
+    @Override
+    public <T> T call(Call<T> call) throws IOException {
+        return peers.any(VerifiedClient.TIMEOUT, call::on);
+    }
+
+    /** Leaves out the files whose records are not final yet. */
+    @Override
+    public FilesAnswer page(ApiRoute.Target<Void, FilesAnswer> target) throws IOException {
+        return peers.any(VerifiedClient.TIMEOUT, peer -> {
+            FilesAnswer page = peer.call(target);
+            List<Hash> ids = page.files().stream()
+                    .map(FileAnswer::transaction)
+                    .distinct()
+                    .toList();
+            Map<Hash, Map<Hash, Recorded>> records = new HashMap<>();
+            for (int from = 0; from < ids.size(); from += LedgerProof.TRANSACTIONS_MAX) {
+                List<Hash> part = ids.subList(from, Math.min(ids.size(), from + LedgerProof.TRANSACTIONS_MAX));
+                client.prove(peer, List.of(), part)
+                        .transactions()
+                        .forEach(proven -> records.put(proven.body().id(), filesIn(proven)));
+            }
+            List<FileAnswer> proven = page.files().stream()
+                    .filter(file -> records.containsKey(file.transaction()))
+                    .toList();
+            for (FileAnswer file : proven) {
+                if (!Recorded.of(file)
+                        .equals(Objects.requireNonNull(records.get(file.transaction()))
+                                .get(file.id()))) {
+                    throw new ProofRefused(ProofRefused.Reason.FORGED);
+                }
+            }
+            return new FilesAnswer(proven, page.next(), page.height());
+        });
+    }
+
+    /** What a record says about a file. */
+    private record Recorded(
+            String name,
+            long size,
+            Hash sha256,
+            Hash root,
+            String owner,
+            PublicKey ownerKey,
+            Optional<Hash> attachedTo,
+            Instant time) {
+
+        static Recorded of(FileAnswer file) {
+            return new Recorded(
+                    file.name(),
+                    file.size(),
+                    file.sha256(),
+                    file.root(),
+                    file.owner(),
+                    file.ownerKey(),
+                    file.attachedTo(),
+                    file.time());
+        }
+    }
+
+    private Map<Hash, Recorded> filesIn(Inclusion proven) {
+        Map<Hash, Recorded> files = new HashMap<>();
+        PublicKey sender = proven.body().sender();
+        if (proven.body().payload() instanceof Payload.Inscription inscription
+                && FileRecord.decode(inscription.content()).orElse(null) instanceof FileRecord.Add add) {
+            String owner = Address.of(sender).text(client.charter().rules().addressPrefix());
+            for (FileEntry entry : add.files()) {
+                files.put(
+                        add.id(sender, entry),
+                        new Recorded(
+                                entry.name(),
+                                entry.content().size(),
+                                entry.sha256(),
+                                entry.content().root(),
+                                owner,
+                                sender,
+                                add.attachedTo(),
+                                Instant.ofEpochMilli(proven.header().timeMillis())));
+            }
+        }
+        return files;
+    }
+
+    @Override
+    public void await(Hash transaction) throws IOException {
+        long startNanos = System.nanoTime();
+        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        while (peers
+                .any(VerifiedClient.TIMEOUT, peer -> client.prove(peer, List.of(), List.of(transaction)))
+                .transactions()
+                .stream()
+                .noneMatch(proven -> proven.body().id().equals(transaction))) {
+            if (System.nanoTime() - startNanos > FINAL_TIMEOUT.toNanos()) {
+                throw new IOException("transaction " + transaction.hex() + " is not final after "
+                        + FINAL_TIMEOUT.toMinutes() + " minutes; repeat the call, which is safe");
+            }
+            backoff.pause();
+        }
+    }
+
+    @Override
+    public int uploadBytes() {
+        return UPLOAD_BYTES;
+    }
+}

@@ -109,10 +109,12 @@ final class Audits {
         auditees.remove(partner);
     }
 
-    /** Queues the claims for this content that have no result yet. */
+    /** Queues the claims for this content that have not passed, unless a failed audit is to be repeated later. */
     void reconsider(Holding holding) {
         for (Auditee auditee : auditees.values()) {
-            if (auditee.partner.seemsWhole(holding) && !auditee.partner.passed.get(holding.index)) {
+            Partner partner = auditee.partner;
+            boolean isPaused = partner.failed.get(holding.index) && auditee.retryMillis < Long.MAX_VALUE;
+            if (partner.whole.get(holding.index) && !partner.passed.get(holding.index) && !isPaused) {
                 auditee.due.add(holding.index);
             }
         }
@@ -206,6 +208,7 @@ final class Audits {
                     // The own disk was too slow.
                     auditee.due.add(audit.holding.index);
                 } else {
+                    auditee.partner.late += audit.block == null ? 0 : 1;
                     conclude(auditee, audit.holding, /* isPassed= */ false, nowMillis);
                 }
             }

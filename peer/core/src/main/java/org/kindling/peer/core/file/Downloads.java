@@ -23,6 +23,9 @@ final class Downloads {
 
     private static final long TIMEOUT_MILLIS = 30_000;
 
+    /** The pause after a timeout doubles so often, up to 8 minutes. */
+    private static final int DOUBLINGS_MAX = 4;
+
     /** A partner that has refused is left alone for so long, so that others are asked first. */
     private static final long RETRY_MILLIS = 1_000;
 
@@ -96,10 +99,8 @@ final class Downloads {
 
         long retryMillis = Long.MAX_VALUE;
 
-        /** Answers that may still come after their timeout. */
-        int late;
-
-        boolean isSilent;
+        /** Its timeouts since it has last delivered. */
+        int silences;
 
         /** The job of which further slices are to be requested. */
         @Nullable
@@ -137,6 +138,8 @@ final class Downloads {
         for (Source source : sources.values()) {
             if (holding.isWanted() && source.partner.hasAny(holding)) {
                 source.backlog.add(holding.index);
+            } else if (!holding.isWanted()) {
+                source.picker.forget(holding);
             }
         }
     }
@@ -163,9 +166,11 @@ final class Downloads {
         Source source = Objects.requireNonNull(sources.get(from));
         Request request = take(source, data.content(), data.slice());
         if (request == null) {
-            return unasked(source);
+            boolean isLate = from.late > 0;
+            from.late -= isLate ? 1 : 0;
+            return isLate ? Optional.empty() : Optional.of(Fault.UNASKED);
         }
-        source.isSilent = false;
+        source.silences = 0;
         source.window.answered(request.bytes(), request.sentMillis(), from.session.pingMillis(), nowMillis);
         receivedBytes += data.bytes().size();
         Job job = request.job();
@@ -220,11 +225,12 @@ final class Downloads {
         }
     }
 
-    Optional<Fault> refused(Partner from, FileStep.Refused refused, long nowMillis) {
+    /** @return whether it answers an open request; others may be left from before a greeting */
+    boolean refused(Partner from, FileStep.Refused refused, long nowMillis) {
         Source source = Objects.requireNonNull(sources.get(from));
         Request request = take(source, refused.content(), refused.slice());
         if (request == null) {
-            return unasked(source);
+            return false;
         }
         Job job = request.job();
         giveUp(source, request);
@@ -233,10 +239,7 @@ final class Downloads {
         } else {
             source.window.pauseUntil(nowMillis + RETRY_MILLIS);
         }
-        if (refused.reason() == FileStep.Refused.Reason.LACKING) {
-            from.forget(job.holding);
-        }
-        return Optional.empty();
+        return true;
     }
 
     private static @Nullable Request take(Source source, Content.Id content, Slice slice) {
@@ -249,12 +252,6 @@ final class Downloads {
         return null;
     }
 
-    private static Optional<Fault> unasked(Source source) {
-        boolean isLate = source.late > 0;
-        source.late -= isLate ? 1 : 0;
-        return isLate ? Optional.empty() : Optional.of(Fault.UNASKED);
-    }
-
     private void giveUp(Source source, Request request) {
         source.window.ended(request.bytes());
         openBytes -= request.bytes();
@@ -262,7 +259,7 @@ final class Downloads {
     }
 
     private void abandon(Source source) {
-        source.late += source.requests.size();
+        source.partner.late += source.requests.size();
         source.requests.forEach(request -> giveUp(source, request));
         source.requests.clear();
         if (source.job != null) {
@@ -290,8 +287,7 @@ final class Downloads {
         for (Source source : sources.values()) {
             if (nowMillis >= timeoutMillis(source)) {
                 abandon(source);
-                source.isSilent = true;
-                source.window.pauseUntil(nowMillis + TIMEOUT_MILLIS);
+                source.window.pauseUntil(nowMillis + (TIMEOUT_MILLIS << Math.min(DOUBLINGS_MAX, source.silences++)));
             }
             if (nowMillis >= source.retryMillis) {
                 source.backlog.addAll(source.postponed);
@@ -366,7 +362,7 @@ final class Downloads {
             return null;
         }
         List<Partner> others = sources.values().stream()
-                .filter(other -> !other.equals(source) && !other.isSilent)
+                .filter(other -> !other.equals(source) && other.silences == 0)
                 .map(other -> other.partner)
                 .toList();
         for (int looks = 0; !source.backlog.isEmpty(); looks++) {
@@ -384,7 +380,7 @@ final class Downloads {
             source.backlog.remove(holding.index);
             if (pick.isEmpty() && source.picker.isWaitingFor(holding)) {
                 source.postponed.set(holding.index);
-                source.retryMillis = Math.min(source.retryMillis, nowMillis + RETRY_MILLIS);
+                source.retryMillis = Math.min(source.retryMillis, nowMillis + PiecePicker.AGAIN_MILLIS);
             }
         }
         return null;

@@ -189,6 +189,10 @@ public final class FileHandler {
 
     private void spreadChanges() {
         shelf.takeChanges((holding, isNew) -> {
+            if (isNew || !holding.isListed()) {
+                // Claims are ignored while a content is not listed, so the earlier ones may be outdated.
+                partners.all().forEach(partner -> partner.forget(holding));
+            }
             announcer.changed(holding, isNew);
             downloads.reconsider(holding);
             audits.reconsider(holding);
@@ -316,7 +320,7 @@ public final class FileHandler {
 
         @Override
         public Optional<Fault> get(FileStep.Get step) {
-            server.asked(from, step);
+            server.asked(from, step, nowMillis);
             return Optional.empty();
         }
 
@@ -329,9 +333,14 @@ public final class FileHandler {
 
         @Override
         public Optional<Fault> refused(FileStep.Refused step) {
-            return audits.answered(from, step.content(), step.slice(), Optional.empty(), nowMillis)
-                    ? Optional.empty()
-                    : downloads.refused(from, step, nowMillis);
+            boolean isAnswer = audits.answered(from, step.content(), step.slice(), Optional.empty(), nowMillis)
+                    || downloads.refused(from, step, nowMillis);
+            if (step.reason() == FileStep.Refused.Reason.LACKING) {
+                shelf.listed(step.content()).ifPresent(from::forget);
+            } else if (step.reason() == FileStep.Refused.Reason.NOT_A_MEMBER && isAnswer) {
+                lost(from.link());
+            }
+            return Optional.empty();
         }
 
         @Override

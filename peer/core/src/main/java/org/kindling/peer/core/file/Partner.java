@@ -25,6 +25,9 @@ final class Partner {
     /** Those whose latest audit it has failed, whatever it has claimed since. */
     final BitSet failed = new BitSet(0);
 
+    /** Answers that may still come after their timeout. */
+    int late;
+
     boolean isLost;
 
     Partner(Session session) {

@@ -11,7 +11,10 @@ import org.kindling.protocol.BoundedMap;
 /** Chooses the next piece to fetch from one partner: the rarest, and among equals the one after the last. */
 final class PiecePicker {
 
-    /** For so long other peers must have delivered nothing of a content, before its seed is asked a second time. */
+    /** For so long nothing of a content must have arrived, before its seed is asked again for what it has refused. */
+    static final long AGAIN_MILLIS = 250;
+
+    /** The same before this peer insists; only partners that stall on purpose make that necessary. */
     private static final long PATIENCE_MILLIS = 10_000;
 
     private static final int SEEDED_MAX = 1_024;
@@ -26,8 +29,13 @@ final class PiecePicker {
 
     private static final class Seeded {
         final BitSet refused = new BitSet();
+        final long sinceMillis;
         long refusedMillis;
         boolean isInsisting;
+
+        Seeded(long nowMillis) {
+            sinceMillis = nowMillis;
+        }
     }
 
     record Pick(int piece, boolean isInsisting) {}
@@ -40,7 +48,7 @@ final class PiecePicker {
     void refusedAsGiven(Holding holding, int piece, long nowMillis) {
         Seeded known = seeded.get(holding);
         if (known == null) {
-            known = new Seeded();
+            known = new Seeded(nowMillis);
             seeded.put(holding, known);
         }
         known.refused.set(piece);
@@ -48,9 +56,14 @@ final class PiecePicker {
         cursor = -1;
     }
 
+    /** Refusals no longer hold once the content is whole or given up. */
+    void forget(Holding holding) {
+        seeded.remove(holding);
+    }
+
     /** Whether time alone may let {@link #pick} find a piece. */
     boolean isWaitingFor(Holding holding) {
-        return seeded.containsKey(holding) && holding.isWanted();
+        return seeded.containsKey(holding) && holding.isWanted() && partner.hasAny(holding);
     }
 
     /** @param others the further partners that deliver at present */
@@ -72,19 +85,20 @@ final class PiecePicker {
                 again.and(once);
                 twice.or(again);
                 once.or(pieces);
-            } else if (other.seemsWhole(holding)) {
-                seeded.remove(holding);
             }
         }
         Seeded known = seeded.get(holding);
         if (known != null) {
-            known.isInsisting |= nowMillis - Math.max(known.refusedMillis, holding.progressMillis) >= PATIENCE_MILLIS;
-            candidates.andNot(once);
-            if (!known.isInsisting) {
-                candidates.andNot(known.refused);
+            known.isInsisting |= nowMillis - Math.max(known.sinceMillis, holding.progressMillis) >= PATIENCE_MILLIS;
+            if (nowMillis - Math.max(known.refusedMillis, holding.progressMillis) >= AGAIN_MILLIS) {
+                known.refused.clear();
             }
         }
         boolean isInsisting = others.isEmpty() || (known != null && known.isInsisting);
+        if (known != null && !isInsisting) {
+            candidates.andNot(once);
+            candidates.andNot(known.refused);
+        }
         return Stream.of(once, twice, new BitSet(0))
                 .map(common -> without(candidates, common))
                 .filter(rare -> !rare.isEmpty())

@@ -16,7 +16,8 @@ import org.kindling.protocol.identity.NodeId;
  * Answers the requests and the audits of partners.
  *
  * <p>While this peer has the only whole copy that it knows of, it gives each piece to one partner, as in BEP 16.
- * Rationale: the others get it from there, so the uplink of the origin carries about one copy.
+ * Rationale: the others get it from there, so the uplink of the origin carries about one copy. That ends when it has
+ * nothing new to give for a moment, because partners that still ask then are not linked to those that have the rest.
  */
 final class PieceServer {
 
@@ -25,6 +26,9 @@ final class PieceServer {
 
     private static final int SEEDED_MAX = 1_024;
 
+    /** After so long without a request for a fresh piece, pieces are given again. */
+    private static final long IDLE_MILLIS = 1_000;
+
     private final Shelf shelf;
     private final Partners partners;
     private final Announcer announcer;
@@ -32,20 +36,21 @@ final class PieceServer {
     private final NodeId self;
     private final Map<Partner, Load> loads = new HashMap<>();
 
-    /** For each piece the number of the partner that got it; 0 for none. */
-    private final Map<Holding, int[]> given = new BoundedMap<>(SEEDED_MAX);
+    private final Map<Holding, Given> given = new BoundedMap<>(SEEDED_MAX);
 
-    private int lastNumber;
     private long sentBytes;
 
+    private static final class Given {
+        /** By piece. */
+        final Map<Integer, Partner> receivers = new HashMap<>();
+
+        long idleMillis = Long.MAX_VALUE;
+        boolean isOver;
+    }
+
     private static final class Load {
-        final int number;
         int requests;
         long bytes;
-
-        Load(int number) {
-            this.number = number;
-        }
 
         void ended(int requestedBytes) {
             requests--;
@@ -62,7 +67,7 @@ final class PieceServer {
     }
 
     void added(Partner partner) {
-        loads.put(partner, new Load(++lastNumber));
+        loads.put(partner, new Load());
     }
 
     void lost(Partner partner) {
@@ -73,7 +78,7 @@ final class PieceServer {
         return sentBytes;
     }
 
-    void asked(Partner from, FileStep.Get get) {
+    void asked(Partner from, FileStep.Get get, long nowMillis) {
         Load load = Objects.requireNonNull(loads.get(from));
         Slice slice = get.slice();
         Optional<Holding> listed = shelf.listed(get.content());
@@ -88,7 +93,7 @@ final class PieceServer {
                 || load.bytes > RequestWindow.BYTES_MAX
                 || (load.bytes > 0 && limit.isFull())) {
             refuse(from, get, Reason.BUSY);
-        } else if (!get.isInsisting() && !give(holding, slice.piece(), load.number)) {
+        } else if (!get.isInsisting() && !give(holding, slice.piece(), from, nowMillis)) {
             refuse(from, get, Reason.GIVEN);
         } else {
             load.requests++;
@@ -144,20 +149,24 @@ final class PieceServer {
     }
 
     /** @return false if the piece is reserved for another partner */
-    private boolean give(Holding holding, int piece, int number) {
+    private boolean give(Holding holding, int piece, Partner to, long nowMillis) {
         if (!holding.isWhole() || partners.count(other -> other.seemsWhole(holding)) > 0) {
             given.remove(holding);
             return true;
         }
-        int[] receivers = given.get(holding);
-        if (receivers == null) {
-            receivers = new int[holding.content.pieces()];
-            given.put(holding, receivers);
+        Given known = given.get(holding);
+        if (known == null) {
+            known = new Given();
+            given.put(holding, known);
         }
-        if (receivers[piece] == 0) {
-            receivers[piece] = number;
+        Partner receiver = known.receivers.get(piece);
+        if (receiver == null || receiver.isLost || receiver.equals(to)) {
+            known.receivers.put(piece, to);
+            known.idleMillis = nowMillis + IDLE_MILLIS;
+            return true;
         }
-        return receivers[piece] == number;
+        known.isOver |= nowMillis >= known.idleMillis && limit.isIdle();
+        return known.isOver;
     }
 
     private void refuse(Partner partner, FileStep.Get get, Reason reason) {

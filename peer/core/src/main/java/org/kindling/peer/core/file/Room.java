@@ -101,7 +101,8 @@ final class Room {
         }
         PublicKey owner = Objects.requireNonNull(holding.owner);
         List<Holding> evicted = new ArrayList<>();
-        Optional<FileRefusal> refusal = plan(owner, holding.content.size(), mayEvict, evicted);
+        Optional<FileRefusal> refusal =
+                plan(owner, holding.content.size(), mayEvict ? this::surplus : List::of, evicted);
         if (refusal.isEmpty()) {
             evicted.forEach(shelf::drop);
             shelf.reserve(holding);
@@ -110,8 +111,16 @@ final class Room {
         return refusal;
     }
 
+    /** The same for a client, which does not wait for the next measurement. */
+    Optional<FileRefusal> admitAtOnce(Holding holding) {
+        return admit(holding, /* mayEvict= */ true).flatMap(first -> {
+            surplus = null;
+            return admit(holding, /* mayEvict= */ true);
+        });
+    }
+
     Optional<FileRefusal> refusal(PublicKey owner, long bytes) {
-        return plan(owner, bytes, /* mayEvict= */ true, new ArrayList<>());
+        return plan(owner, bytes, this::findSurplus, new ArrayList<>());
     }
 
     FileStatus.Share share(PublicKey owner) {
@@ -132,15 +141,16 @@ final class Room {
     }
 
     /** Adds the contents that have to go first. */
-    private Optional<FileRefusal> plan(PublicKey owner, long bytes, boolean mayEvict, List<Holding> evicted) {
+    private Optional<FileRefusal> plan(
+            PublicKey owner, long bytes, Supplier<List<Holding>> candidates, List<Holding> evicted) {
         if (quotaBytes() == 0) {
             return Optional.of(FileRefusal.NOT_STORING);
         }
         FileStatus.Share share = share(owner);
         long overShare = share.limitBytes() < quotaBytes() ? share.usedBytes() + bytes - share.limitBytes() : 0;
         long overLimit = shelf.usedBytes() + bytes - limitBytes();
-        if (mayEvict && (overShare > 0 || overLimit > 0) && bytes <= share.limitBytes()) {
-            for (Holding other : surplus()) {
+        if ((overShare > 0 || overLimit > 0) && bytes <= share.limitBytes()) {
+            for (Holding other : candidates.get()) {
                 boolean isOwn = owner.equals(other.owner);
                 if (((isOwn && overShare > 0) || overLimit > 0) && isSurplus(other, Partners.COPIES_KEPT)) {
                     evicted.add(other);
@@ -160,15 +170,19 @@ final class Room {
         return Math.min(quotaBytes(), storedBytes + spareBytes);
     }
 
-    /** Those that the ledger does not know come first. */
     private List<Holding> surplus() {
         if (surplus == null) {
-            surplus = shelf.all().stream()
-                    .filter(holding -> isSurplus(holding, Partners.COPIES_KEPT))
-                    .sorted(Comparator.comparing(Holding::isListed))
-                    .toList();
+            surplus = findSurplus();
         }
         return surplus;
+    }
+
+    /** Those that the ledger does not know come first. */
+    private List<Holding> findSurplus() {
+        return shelf.all().stream()
+                .filter(holding -> isSurplus(holding, Partners.COPIES_KEPT))
+                .sorted(Comparator.comparing(Holding::isListed))
+                .toList();
     }
 
     private boolean isSurplus(Holding holding, int others) {

@@ -10,6 +10,7 @@ final class Scrub {
     /** 16 MiB. */
     private static final int PIECES_AT_ONCE = 64;
 
+    /** After so many pieces; fewer get a shorter pause, so that small files take half a second each. */
     private static final long PAUSE_MILLIS = 30_000;
 
     /** Between two passes. */
@@ -75,7 +76,7 @@ final class Scrub {
         int to = Math.min(content.pieces(), from + PIECES_AT_ONCE);
         piece = to;
         isReading = true;
-        nextMillis = isHurried ? nowMillis : nowMillis + PAUSE_MILLIS;
+        nextMillis = isHurried ? nowMillis : nowMillis + PAUSE_MILLIS * (to - from) / PIECES_AT_ONCE;
         shelf.read(
                 shelf.at(index),
                 Math.min(content.size(), (long) (to - from) * Content.PIECE_BYTES),

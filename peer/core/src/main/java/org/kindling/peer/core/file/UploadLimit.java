@@ -45,6 +45,10 @@ final class UploadLimit {
         bucket = rate == 0 ? null : new TokenBucket((double) rate, burst, nowMillis);
     }
 
+    boolean isIdle() {
+        return queue.isEmpty();
+    }
+
     boolean isFull() {
         return bucket != null && waitingBytes / WAIT_SECONDS_MAX > bytesPerSecond;
     }

@@ -32,8 +32,7 @@ final class Uploads {
         Optional<Holding> listed = shelf.listed(upload.content());
         Optional<FileRefusal> refusal = open >= OPEN_MAX || openBytes >= OPEN_BYTES_MAX
                 ? Optional.of(FileRefusal.BUSY)
-                : listed.map(holding -> room.admit(holding, /* mayEvict= */ true))
-                        .orElse(Optional.of(FileRefusal.UNLISTED));
+                : listed.map(room::admitAtOnce).orElse(Optional.of(FileRefusal.UNLISTED));
         if (refusal.isPresent()) {
             out.answerFiles(number, new FileReply.Refused(refusal.get()));
             return;

@@ -36,6 +36,9 @@ public final class LabFiles {
     /** The system writes what is not synced within this time. */
     private static final long WRITE_BACK_NANOS = 30_000_000_000L;
 
+    /** The paths of pieces are written without a look at the free space. */
+    private static final long PATHS_BYTES = 64 * 1024;
+
     private final LabPeer owner;
     private final SplittableRandom random;
     private final LabVolume volume;
@@ -95,7 +98,16 @@ public final class LabFiles {
         long nanosMax = random.nextInt(SLOW_ONE_IN) == 0 ? SLOW_NANOS_MAX : TASK_NANOS_MAX;
         later(random.nextLong(nanosMax), () -> {
             lastTaskNanos = owner.simulation().eventQueue().nanos();
+            long before = volume.usedBytes();
             FileEvent result = task.run(volume);
+            if (volume.usedBytes() > before && volume.freeBytes() + PATHS_BYTES < settings.reserveBytes()) {
+                throw new InvariantViolation(
+                        "files leave the reserve",
+                        volume.freeBytes() + " bytes are free",
+                        owner,
+                        owner.simulation(),
+                        null);
+            }
             later(1 + task.bytes() * NANOS_PER_BYTE, () -> tell(result));
         });
     }

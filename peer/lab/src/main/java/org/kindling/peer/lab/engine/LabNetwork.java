@@ -46,6 +46,12 @@ public final class LabNetwork {
     private boolean isSplit;
     private long extraNanos;
     private int addressChanges;
+    private final Map<LabPeer, Downlink> downlinks = new HashMap<>();
+
+    private static final class Downlink {
+        long bytesPerSecond;
+        long freeNanos;
+    }
 
     LabNetwork(Simulation simulation, NetworkConditions networkConditions) {
         this.simulation = simulation;
@@ -159,6 +165,11 @@ public final class LabNetwork {
 
     // ------------------------------------------------------------------ message latency
 
+    /** Lets all messages to this peer share one line of this speed. */
+    public void limitDownlink(LabPeer peer, long bytesPerSecond) {
+        downlinks.computeIfAbsent(peer, first -> new Downlink()).bytesPerSecond = bytesPerSecond;
+    }
+
     /** Time for one message of this size: latency, jitter, retransmissions and the queue of the sender's uplink. */
     long travelNanos(LabPeer from, LabPeer to, int sizeBytes) {
         long nanos = jittered(latencyNanos(from, to)) + extraNanos;
@@ -170,6 +181,12 @@ public final class LabNetwork {
         }
         if (networkConditions.bytesPerSecond() > 0) {
             nanos += from.queueToSend(sizeBytes * 1_000_000_000L / networkConditions.bytesPerSecond());
+        }
+        Downlink line = downlinks.isEmpty() ? null : downlinks.get(to);
+        if (line != null) {
+            long nowNanos = eventQueue().nanos();
+            line.freeNanos = Math.max(line.freeNanos, nowNanos) + sizeBytes * 1_000_000_000L / line.bytesPerSecond;
+            nanos += line.freeNanos - nowNanos;
         }
         return nanos;
     }

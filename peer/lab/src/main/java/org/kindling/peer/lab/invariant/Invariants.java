@@ -41,7 +41,9 @@ public final class Invariants {
                 new NoBlocksForOutsiders(spec),
                 new TrueReachability(faultCounts),
                 new TrueCutPeers(isHonest),
-                new PunchesOnTarget());
+                new PunchesOnTarget(),
+                new OnlyTruePiecesForMembers(),
+                new WithinQuota());
     }
 
     /** The same for honest peers, without INV-011, for a run that judges conflicts by itself. */

@@ -22,6 +22,15 @@ import org.kindling.peer.lab.scenario.discovery.SurvivorsReunite;
 import org.kindling.peer.lab.scenario.discovery.TrackerDies;
 import org.kindling.peer.lab.scenario.discovery.TrackerNeverThere;
 import org.kindling.peer.lab.scenario.discovery.WarmStart;
+import org.kindling.peer.lab.scenario.files.DisksRot;
+import org.kindling.peer.lab.scenario.files.FilesErased;
+import org.kindling.peer.lab.scenario.files.FilesForMembers;
+import org.kindling.peer.lab.scenario.files.FilesSurvive;
+import org.kindling.peer.lab.scenario.files.HoldersLie;
+import org.kindling.peer.lab.scenario.files.SaturatedLine;
+import org.kindling.peer.lab.scenario.files.SmallQuotas;
+import org.kindling.peer.lab.scenario.files.TenReceivers;
+import org.kindling.peer.lab.scenario.files.TransfersBreak;
 import org.kindling.peer.lab.scenario.finality.BackdatedBranch;
 import org.kindling.peer.lab.scenario.finality.ClockAhead;
 import org.kindling.peer.lab.scenario.finality.ClocksApart;
@@ -169,7 +178,23 @@ public final class Scenarios {
             new RulesAtRandom(),
             new ClubForAYear(),
             BooksForYears.one(),
-            BooksForYears.ten());
+            BooksForYears.ten(),
+            TenReceivers.inAFullMesh(),
+            TenReceivers.inAPartialMesh(),
+            TenReceivers.atHome(),
+            TenReceivers.inAStar(),
+            TenReceivers.inPairs(),
+            SaturatedLine.ofOrigin(),
+            SaturatedLine.ofOriginOfTen(),
+            SaturatedLine.ofReceiver(),
+            new FilesSurvive(),
+            new HoldersLie(),
+            new DisksRot(),
+            new TransfersBreak(),
+            new SmallQuotas(),
+            FilesForMembers.privately(),
+            FilesForMembers.inACommunity(),
+            new FilesErased());
 
     private Scenarios() {}
 

@@ -112,7 +112,23 @@ final class ScenarioRunnerTest {
                         "rules-at-random",
                         "club-for-a-year",
                         "books-for-a-year",
-                        "books-for-ten-years");
+                        "books-for-ten-years",
+                        "ten-receivers",
+                        "ten-receivers-in-a-partial-mesh",
+                        "ten-receivers-at-home",
+                        "ten-receivers-in-a-star",
+                        "ten-receivers-in-pairs",
+                        "saturated-origin",
+                        "saturated-origin-of-ten",
+                        "saturated-receiver",
+                        "files-survive",
+                        "holders-lie",
+                        "disks-rot",
+                        "transfers-break",
+                        "small-quotas",
+                        "files-for-members",
+                        "files-in-a-community",
+                        "files-erased");
         assertThat(Scenarios.all()).allSatisfy(scenario -> {
             assertThat(scenario.sentence()).endsWith(".");
             assertThat(Scenarios.find(scenario.name())).contains(scenario);

@@ -3,6 +3,8 @@ package org.kindling.peer.lab.scenario.setup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.peer.boundary.file.FileReply;
@@ -18,6 +20,7 @@ import org.kindling.protocol.file.Content;
 import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.file.FileHasher;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Payload;
 
 /** A file of random bytes, and what a client does with it at a peer. Its owner submits the records. */
@@ -34,6 +37,7 @@ public record SimulatedFile(FileEntry entry, Bytes bytes) {
         private boolean isDone;
         private @Nullable FileRefusal refusal;
         private int retries;
+        private boolean isRepeated;
 
         public boolean isDone() {
             return isDone;
@@ -92,7 +96,27 @@ public record SimulatedFile(FileEntry entry, Bytes bytes) {
         return peer.files().volume().has(content(), bytes);
     }
 
-    /** Sends the bytes to this peer as soon as it lists the file; resumes an earlier upload. */
+    /**
+     * How a running peer is wrong about the copies of this file, once all is quiet.
+     *
+     * @param holders the peers that count if they are linked and have it
+     */
+    public Optional<String> miscountAt(LabPeer peer, List<LabPeer> holders) {
+        FileStatus.Copies copies = copiesAt(peer).orElseThrow();
+        Set<NodeId> real = holders.stream()
+                .filter(other -> peer.isLinkedTo(other) && isOnDiskOf(other))
+                .map(LabPeer::node)
+                .collect(Collectors.toSet());
+        if (copies.isWhole() != isOnDiskOf(peer)) {
+            return Optional.of(peer + " is wrong about its own copy of " + entry.name());
+        }
+        return real.equals(Set.copyOf(copies.checked()))
+                ? Optional.empty()
+                : Optional.of(peer + " counts " + copies.checked().size() + " other copies of " + entry.name()
+                        + ", and its links have " + real.size());
+    }
+
+    /** Sends the bytes to this peer as soon as it lists the file. It resumes, and starts again if that fails. */
     public Transfer upload(LabPeer peer) {
         Transfer transfer = new Transfer();
         upload(peer, transfer, 0, 0);
@@ -107,6 +131,9 @@ public record SimulatedFile(FileEntry entry, Bytes bytes) {
                 if (!transfer.isDone) {
                     upload(peer, transfer, next, Math.min(bytes.size(), next + CHUNK_BYTES));
                 }
+            } else if (reply.equals(new FileReply.Refused(FileRefusal.WRONG_CONTENT)) && !transfer.isRepeated) {
+                transfer.isRepeated = true;
+                upload(peer, transfer, 0, 0);
             } else {
                 refused(peer, transfer, reply, () -> upload(peer, transfer, from, to));
             }

@@ -3,6 +3,7 @@ import {readFileSync, readdirSync} from 'node:fs';
 import {test} from 'node:test';
 import * as kindling from 'kindling-client';
 import {isSigned} from '../../main/resources/org/kindling/web/kindling/keys.js';
+import {trustInFounders} from '../../main/resources/org/kindling/web/kindling/validators.js';
 
 const {Key, decode, encode, fromHex, hex, verifyProof} = kindling;
 const VECTORS = new URL('../../../../protocol/src/test/resources/vectors/wire/', import.meta.url);
@@ -143,6 +144,17 @@ test('an invitation without its join makes no administrator, and an entering val
   await assert.rejects(verifyProof(vector('proof').bytes, fingerprint), refusal);
   await assert.rejects(without('joins'), refusal);
   await assert.rejects(without('finality'), {code: 'untrusted'});
+});
+
+test('an administrator that was seen removed excludes nobody', async () => {
+  const {bytes, fingerprint} = vector('proof-with-evidence');
+  const {charter, steps} = decode('Proof', bytes);
+  const [founder, invited] = [charter.rules.membership.admins[0], steps.at(-1).recovered.joins[0].body.sender].map(hex);
+  const having = roles => verifyProof(bytes, fingerprint, {trust: {...trustInFounders(charter), roles}});
+  const succeeded = {[founder]: 4, [invited]: 3};
+
+  await assert.rejects(having({[invited]: 4}), {code: 'untrusted'});
+  assert.deepEqual((await having(succeeded)).trust.roles, succeeded);
 });
 
 test('a proof file with any bit flipped is refused', async () => {

@@ -76,6 +76,9 @@ export class Ledger {
   #blocks = [];
   /** The final transactions, oldest first. @type {{id: string, body: Message}[]} */
   final = [];
+  /** Of the rules, and the entries of the state by address in hex, from the next block on. */
+  version = 2;
+  entries = new Map();
 
   constructor() {
     const voting = {slotMillis: SLOT_MILLIS, checkpointSlots: 1, founders: this.#voters};
@@ -114,8 +117,9 @@ export class Ledger {
       balance: 1_000_000,
       nonce: this.nonceOf(sender)
     }));
+    for (const [address, nonce] of this.entries) leaves.push({address: Buffer.from(address, 'hex'), balance: 0, nonce});
     const header = {
-      version: 2,
+      version: this.version,
       height: this.#blocks.length,
       timeMillis: Date.now(),
       transactionCount: body ? 1 : 0,

@@ -23,6 +23,8 @@ export class Network {
   faultOf = () => undefined;
   /** The reason for which a transaction has become invalid. @type {(body: Message) => string | undefined} */
   faultOfBody = () => undefined;
+  /** What the peers list. @type {Message[]} */
+  members = [];
   #nowMillis = Date.UTC(2027, 0, 1);
 
   /** @param {import('node:test').TestContext} context */
@@ -74,6 +76,7 @@ export class Network {
   #answer({pathname, searchParams: query}, {body}, fault) {
     if (pathname === '/v1/txs') return fault === 'swallows' ? Response.json({}) : this.#submit(String(body));
     if (pathname.startsWith('/v1/txs/')) return Response.json(fault === 'holds' ? {obstacle: 'balance-too-low'} : {});
+    if (pathname === '/v1/members') return Response.json({members: this.members});
     if (pathname === '/v1/proof') return this.#proof(query, fault);
     const ids = fault === 'withholds' ? [] : this.ledger.final.map(({id}) => ({id}));
     if (pathname === '/v1/events/final') return this.#stream(fault === 'forges' ? '0' : query.get('after'));

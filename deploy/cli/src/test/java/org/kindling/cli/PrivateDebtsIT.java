@@ -438,6 +438,7 @@ final class PrivateDebtsIT {
 
     private void theJavaClientVerifiesItsOwnBooks() throws Exception {
         VerifiedClient client = VerifiedClient.connect(link, cleo);
+        assertThat(client.administrators()).contains(founder.publicKey()).doesNotContain(cleo.publicKey());
         assertThat(client.books().balance(cleo.address())).isEqualTo(-600);
         assertThat(client.books().creditLimit(cleo.publicKey())).isEqualTo(5_000);
         assertThat(client.books().creditLimit(founder.publicKey()))

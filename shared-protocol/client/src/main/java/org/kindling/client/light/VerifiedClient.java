@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,6 +33,9 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -40,6 +45,8 @@ import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.Invitation;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Inclusion;
+import org.kindling.protocol.proof.KnownRoles;
+import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.ProofRefused;
 import org.kindling.protocol.proof.Trust;
@@ -58,6 +65,10 @@ public final class VerifiedClient {
     /** Rationale: the fee needs no limit, because it is checked against the charter. */
     private static final SigningTerms TERMS = SigningTerms.STANDARD.withFeeMax(Amount.MAX_UNITS);
 
+    /** How often it looks for changes of the administrators while it is used. */
+    private static final Duration REVIEW = Duration.ofMinutes(10);
+
+    private final AtomicLong reviewedMillis = new AtomicLong();
     private final PublicPeers peers;
     private final PublicPeers filePeers;
     private final WalletLink link;
@@ -149,6 +160,38 @@ public final class VerifiedClient {
         return peers.any(TIMEOUT, peer -> find(prove(peer, List.of(), List.of(id)), id));
     }
 
+    /**
+     * The keys that are proven to be administrators; a peer can leave one out. This client then refuses an exclusion of
+     * validators by those that it has seen removed. Other calls renew that knowledge, at most every ten minutes.
+     *
+     * @return none before version 3 of the rules
+     */
+    public List<PublicKey> administrators() throws IOException {
+        return peers.any(TIMEOUT, peer -> review(peer, verified(peer, List.of(), List.of())));
+    }
+
+    /** Rationale for the version: earlier peers do not show that a removed administrator was promoted again. */
+    private List<PublicKey> review(PeerClient peer, Trust.Proven latest)
+            throws IOException, ProofRefused, MalformedException {
+        if (charter().rules().membership().isOn()
+                && Feature.BOOKS.isIn(latest.header().version())) {
+            Map<PublicKey, MemberEntry> listed = new TreeMap<>();
+            peer.call(PeerRoutes.MEMBERS.at().with("with", "books"))
+                    .members()
+                    .forEach(each ->
+                            listed.put(each.key(), new MemberEntry(each.role().role(), each.changes())));
+            List<PublicKey> keys = trust().roles().toProve(listed).stream()
+                    .limit(LedgerProof.ACCOUNTS_MAX - 1)
+                    .toList();
+            if (!keys.isEmpty()) {
+                Trust.Proven proven =
+                        verified(peer, keys.stream().map(EntryKind.MEMBER::at).toList(), List.of());
+                trust.updateAndGet(known -> known.knowing(KnownRoles.NONE.with(keys, proven.accounts())));
+            }
+        }
+        return trust().roles().administrators();
+    }
+
     /** Makes the wallet a member by the invitation in the link. */
     public Hash join() throws IOException {
         Invitation invitation =
@@ -232,6 +275,21 @@ public final class VerifiedClient {
 
     Trust.Proven prove(PeerClient peer, List<Address> wanted, List<Hash> ids)
             throws IOException, ProofRefused, MalformedException {
+        Trust.Proven proven = verified(peer, wanted, ids);
+        long now = System.currentTimeMillis();
+        long last = reviewedMillis.get();
+        if (now - last >= REVIEW.toMillis() && reviewedMillis.compareAndSet(last, now)) {
+            try {
+                review(peer, proven);
+            } catch (IOException | ProofRefused | MalformedException untilNextTime) {
+                // A peer that rebuilds its index lists no members, but its proofs hold.
+            }
+        }
+        return proven;
+    }
+
+    private Trust.Proven verified(PeerClient peer, List<Address> wanted, List<Hash> ids)
+            throws IOException, ProofRefused, MalformedException {
         Trust before = trust();
         List<Address> accounts =
                 Stream.concat(wanted.stream(), Stream.of(Trust.Proven.IDLE)).toList();
@@ -254,7 +312,9 @@ public final class VerifiedClient {
         if (!wanted.isEmpty() && !proven.isCurrent(System.currentTimeMillis())) {
             throw new ProofRefused(ProofRefused.Reason.STALE);
         }
-        trust.accumulateAndGet(proven.next(), (known, next) -> known.slot().isAfter(next.slot()) ? known : next);
+        trust.accumulateAndGet(
+                proven.next(),
+                (known, next) -> known.slot().isAfter(next.slot()) ? known : next.knowing(known.roles()));
         return proven;
     }
 }

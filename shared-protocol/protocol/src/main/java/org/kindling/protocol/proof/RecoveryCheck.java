@@ -2,10 +2,10 @@ package org.kindling.protocol.proof;
 
 import static org.kindling.protocol.proof.ProofRefused.require;
 
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
@@ -18,7 +18,7 @@ import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.proof.ProofRefused.Reason;
 
 /** Decides whether the keys that excluded validators had the right to do so. */
-record RecoveryCheck(Charter charter, ValidatorStep.Recovered step) {
+record RecoveryCheck(Charter charter, KnownRoles roles, ValidatorStep.Recovered step) {
     void requireSigned(SignatureRule rule) throws ProofRefused {
         require(step.recovery().isTrulySigned(rule), Reason.FORGED);
         for (RoleDecision appointment : step.appointments()) {
@@ -68,10 +68,11 @@ record RecoveryCheck(Charter charter, ValidatorStep.Recovered step) {
     }
 
     private boolean isApproved(Predicate<RoleDecision> counts) {
-        Set<PublicKey> admins = new LinkedHashSet<>(charter.rules().membership().admins());
-        step.joins().forEach(join -> admins.add(join.body().sender()));
+        Set<PublicKey> admins = roles.administratorsWith(Stream.concat(
+                charter.rules().membership().admins().stream(),
+                step.joins().stream().map(join -> join.body().sender())));
         for (RoleDecision appointment : step.appointments()) {
-            if (counts.test(appointment) && suffice(appointment.approvals(), admins)) {
+            if (counts.test(appointment) && roles.precede(appointment) && suffice(appointment.approvals(), admins)) {
                 admins.add(appointment.member());
             }
         }

@@ -47,7 +47,8 @@ public final class StepSelection {
                         request.readsEvidence()
                                 ? recovered
                                 : new ValidatorStep.Recovered(recovered.recovery(), recovered.appointments()),
-                        left.isEmpty() ? finality : left.element());
+                        left.isEmpty() ? finality : left.element(),
+                        request.electorate().isPresent());
             } else {
                 selection.reach((ValidatorStep.Certified) step);
             }
@@ -95,18 +96,24 @@ public final class StepSelection {
         skipped = step;
     }
 
-    /** Leaves out evidence that is not needed, so that earlier releases can read as many files as possible. */
-    private void recover(ValidatorStep.Recovered whole, ValidatorStep next) {
+    /**
+     * Leaves out evidence that is not needed, so that earlier releases can read as many files as possible.
+     *
+     * @param mayKnowRoles whether the client may discount some of the appointments
+     */
+    private void recover(ValidatorStep.Recovered whole, ValidatorStep next, boolean mayKnowRoles) {
         if (skipped != null) {
             choose(skipped);
         }
         ValidatorStep.Recovered bare = new ValidatorStep.Recovered(whole.recovery(), whole.appointments());
         boolean needsNoImage = next instanceof ValidatorStep.Certified certified
                 && trust.without(bare).accepts(certified.certificate());
+        boolean needsNoJoin = (!mayKnowRoles || whole.appointments().isEmpty())
+                && new RecoveryCheck(trust.charter(), KnownRoles.NONE, bare).isProven();
         ValidatorStep.Recovered step = new ValidatorStep.Recovered(
                 whole.recovery(),
                 whole.appointments(),
-                new RecoveryCheck(trust.charter(), bare).isProven() ? List.of() : whole.joins(),
+                needsNoJoin ? List.of() : whole.joins(),
                 needsNoImage ? Bytes.EMPTY : whole.finalityImage());
         chosen.add(step);
         trust = trust.without(step);

@@ -31,9 +31,10 @@ import org.kindling.protocol.proof.ProofRefused.Reason;
  * @param electorate the root of the trusted electorate; zero after a recovery
  * @param validators its current set; empty while only the root is known, as from a link
  * @param slot a final slot in which they were validators
+ * @param roles as of that slot or earlier ones
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record Trust(Charter charter, Hash electorate, Optional<Validators> validators, Slot slot) {
+public record Trust(Charter charter, Hash electorate, Optional<Validators> validators, Slot slot, KnownRoles roles) {
     /** How long validators are taken not to sign a second history after they were last seen in office. */
     public static final Duration PERIOD = Duration.ofDays(400);
 
@@ -61,6 +62,16 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
         public boolean isFinal() {
             return next.charter().rules().voting().isOn();
         }
+    }
+
+    /** A trust that has seen no role. */
+    public Trust(Charter charter, Hash electorate, Optional<Validators> validators, Slot slot) {
+        this(charter, electorate, validators, slot, KnownRoles.NONE);
+    }
+
+    /** Also knows these roles, which were proven as of its slot or earlier. */
+    public Trust knowing(KnownRoles more) {
+        return new Trust(charter, electorate, validators, slot, roles.with(more));
     }
 
     /** Trusts the founding validators. */
@@ -171,7 +182,7 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
     /** Trusts the validators of a step, without a check. */
     Trust in(ValidatorStep.Certified step) {
         Electorate theirs = step.certificate().electorate();
-        return new Trust(charter, theirs.root(), Optional.of(theirs.now()), slot.orLater(step.slot()));
+        return new Trust(charter, theirs.root(), Optional.of(theirs.now()), slot.orLater(step.slot()), roles);
     }
 
     /** Empty if the step lacks the join of an administrator. */
@@ -180,7 +191,7 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
             throws ProofRefused {
         Recovery.Content content = step.recovery().content();
         require(isOurs(content.network(), content.rulesId()), Reason.OTHER_NETWORK);
-        RecoveryCheck check = new RecoveryCheck(charter, step);
+        RecoveryCheck check = new RecoveryCheck(charter, roles, step);
         check.requireSigned(rule);
         if (slot.isAfter(step.slot())) {
             return Optional.of(this);
@@ -203,7 +214,7 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
                 .map(set -> Validators.of(set.keys().stream()
                         .filter(key -> !step.recovery().content().absent().contains(key))
                         .collect(Collectors.toMap(key -> key, set::weightOf))));
-        return new Trust(charter, Hash.ZERO, remaining, slot.orLater(step.slot()));
+        return new Trust(charter, Hash.ZERO, remaining, slot.orLater(step.slot()), roles);
     }
 
     private boolean isOurs(NetworkId network, int rulesId) {

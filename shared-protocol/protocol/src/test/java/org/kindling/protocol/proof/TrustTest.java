@@ -15,6 +15,7 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -134,6 +135,63 @@ class TrustTest {
                         .next()
                         .validators())
                 .contains(ProofSamples.validators(4));
+    }
+
+    /** Trusts the founders, and has seen these keys as administrators or removed, after so many changes. */
+    private Trust having(int admin, int removed, long changes) {
+        return Trust.inFounders(chain.charter)
+                .knowing(new KnownRoles(Map.of(
+                        Samples.key(admin).publicKey(), new MemberEntry(Optional.of(MemberRole.ADMIN), 1),
+                        Samples.key(removed).publicKey(), new MemberEntry(Optional.empty(), changes))));
+    }
+
+    private LedgerProof excludedBy(int signer, RoleDecision... appointments) {
+        chain.steps.clear();
+        chain.recover(List.of(appointments), signer, 1, 2, 3);
+        return chain.proof(Electorate.of(ProofSamples.validators(4)), 4);
+    }
+
+    @Test
+    void aRemovedFounderNeitherExcludesNorPromotesButItsSuccessorDoes() throws Exception {
+        int founder = ProofSamples.ADMIN;
+        Trust trust = having(9, founder, 1);
+
+        assertRefused(trust, excludedBy(founder), Reason.UNTRUSTED);
+        assertRefused(trust, excludedBy(7, chain.promotion(7, founder)), Reason.UNTRUSTED);
+        assertThat(trust.verify(excludedBy(9, chain.promotion(9, founder)), SignatureRule.best())
+                        .next()
+                        .roles())
+                .isEqualTo(trust.roles());
+    }
+
+    @Test
+    void onlyAPromotionAfterTheRemovalCounts() throws Exception {
+        Trust trust = having(ProofSamples.ADMIN, 9, 2);
+        MemberChange.Content again = new MemberChange.Content(
+                chain.charter.network(), Samples.key(9).publicKey(), Optional.of(MemberRole.ADMIN), 2);
+        RoleDecision first = chain.promotion(9, ProofSamples.ADMIN);
+        RoleDecision second = new RoleDecision.Promoted(
+                new MemberChange(again, List.of(again.sign(Samples.key(ProofSamples.ADMIN)))));
+
+        assertRefused(trust, excludedBy(9, first), Reason.UNTRUSTED);
+        assertThat(trust.verify(excludedBy(9, first, second), SignatureRule.best())
+                        .isFinal())
+                .isTrue();
+    }
+
+    @Test
+    void theJoinOfARemovedAdministratorDoesNotCount() {
+        assertRefused(
+                having(ProofSamples.ADMIN, ProofSamples.ADMIN + 1, 1), ProofSamples.everything(), Reason.UNTRUSTED);
+    }
+
+    @Test
+    void aClientAsksAgainForAnAdministratorWhateverAPeerLists() {
+        KnownRoles roles = having(9, 7, 1).roles();
+
+        assertThat(roles.toProve(roles.entries()))
+                .containsExactly(Samples.key(9).publicKey());
+        assertThat(roles.toProve(Map.of())).containsExactly(Samples.key(9).publicKey());
     }
 
     @Test

@@ -30,6 +30,7 @@ const TIMEOUT_MILLIS = 30_000;
 export const VALID_MILLIS = 7 * 86_400_000;
 const CLOCK_ERROR_MILLIS = 120_000;
 const LAG_CHECKPOINTS = 16;
+const ADMIN = 3;
 const COMPARISON_MILLIS = 60_000;
 const COMPARISON_WAIT_MILLIS = 1_000;
 
@@ -137,6 +138,30 @@ export class Client {
     return this.#version || (await this.prove([])).header.version;
   }
 
+  /**
+   * Proves the roles that have changed, and then refuses an exclusion of validators by former administrators.
+   * `listMembers` calls it.
+   * @param {Map<string, {role: number, sequence: number}>} listed the present and former members, by key
+   */
+  async reviewRoles(listed) {
+    const known = this.#trust.roles ?? {};
+    const candidates = new Set([
+      ...Object.keys(known).filter(key => known[key] % 4 === ADMIN),
+      ...[...listed.keys()].filter(key => listed.get(key)?.role === ADMIN),
+      ...[...listed.keys()].filter(key => listed.get(key)?.sequence)
+    ]);
+    const keys = [...candidates].filter(key => Math.floor(known[key] / 4) !== listed.get(key)?.sequence);
+    const wanted = keys.slice(0, ACCOUNTS_MAX).map(fromHex);
+    if (!wanted.length) return;
+    const proven = await this.prove(wanted.map(entries.role));
+    const roles = {...this.#trust.roles};
+    for (const key of wanted) {
+      const {nonce} = accountIn(proven, entries.role(key));
+      if (nonce > (roles[hex(key)] ?? 0)) roles[hex(key)] = nonce;
+    }
+    this.#trust = {...this.#trust, roles};
+  }
+
   /** Learns further peers, and asks two of them what is final, so that the first cannot serve an old state. */
   async #compare() {
     if (Date.now() < this.#comparedMillis + COMPARISON_MILLIS) return;
@@ -164,7 +189,8 @@ export class Client {
       'incomplete',
       'The proof lacks what was asked for.'
     );
-    if (proven.trust.slot >= this.#trust.slot) this.#trust = proven.trust;
+    const {roles} = this.#trust;
+    if (proven.trust.slot >= this.#trust.slot) this.#trust = {...proven.trust, ...(roles && {roles})};
     this.#version = Math.max(this.#version, proven.header.version);
     if (proven.isFinal && addresses.length) {
       const {slotMillis: slot, checkpointSlots} = present(charter.rules.voting);

@@ -120,7 +120,10 @@ export function nameIn(body, key) {
 export async function listMembers(client, known = [], {former = false} = {}) {
   if (!client.charter.rules.membership) return [];
   const hasBooks = hasFeature(await client.version(), 'books');
-  /** @type {{key: string, role: string, name?: string, namedIn?: string, balance?: number, machine?: true}[]} */
+  /**
+   * @type {{key: string, role: string, changes: number, name?: string, namedIn?: string, balance?: number,
+   *     machine?: true}[]}
+   */
   const answer = (await client.ask(peer => peer.json(`/v1/members${hasBooks ? '?with=books' : ''}`))).members;
   const treasury = hex((await treasuryOf(client)) ?? []);
   /** @param {{name?: string, balance?: number, debt?: number}} each */
@@ -132,6 +135,7 @@ export async function listMembers(client, known = [], {former = false} = {}) {
   const listed = [...new Map(wanted.map(each => [each.key, each])).values()];
   /** @type {Member[]} */
   const members = [];
+  const roles = new Map(answer.map(each => [each.key, {role: ROLES.none, sequence: each.changes}]));
   while (listed.length) {
     const part = listed.splice(0, Math.floor(ACCOUNTS_MAX / entriesPerMember)).map(each => ({
       key: fromHex(each.key),
@@ -148,6 +152,7 @@ export async function listMembers(client, known = [], {former = false} = {}) {
       const naming = proven.transactions.find(each => each.id === namedIn);
       const isLatest = state.isLatestName(key, namedIn);
       const name = (isLatest && (before?.name ?? (naming && nameIn(naming.body, key)))) || '';
+      roles.set(hex(key), state.member(key));
       members.push({
         key: hex(key),
         address: client.addressText(addressOf(key)),
@@ -160,6 +165,8 @@ export async function listMembers(client, known = [], {former = false} = {}) {
       });
     }
   }
+  // Earlier peers do not show that a removed administrator was promoted again.
+  if (hasBooks) await client.reviewRoles(roles);
   /** The rule needs balances. @param {Member} member */
   const orByPeer = member =>
     member.isPrivate ? {...member, isMachine: answer.some(each => each.key === member.key && each.machine)} : member;

@@ -1,5 +1,5 @@
 // Follows the validators of a network by the rules in docs/protocol/proofs.md.
-import {bigEndian, concat, equal, hex, tagged} from './bytes.js';
+import {bigEndian, concat, equal, fromHex, hex, tagged} from './bytes.js';
 import {encode, present} from './codec.js';
 import {check} from './errors.js';
 import {areSigned, isSigned} from './keys.js';
@@ -11,6 +11,7 @@ import {changeDigest, grantDigest, useDigest} from './messages.js';
  * @property {string} electorate the root of their electorate; zeros after an exclusion
  * @property {Record<string, number>} [weights] by key; absent while only the root is known
  * @property {number} slot a final slot in which they were validators
+ * @property {Record<string, number>} [roles] the entries of members that were seen, by key; 4 · changes + role
  */
 
 const LEAK = 1;
@@ -98,7 +99,7 @@ export async function afterCertificate(charter, trust, {target, certificate}, la
     );
     checkTrusted(isTrusted);
   }
-  return {electorate, weights: weightsOf(now), slot: Math.max(trust.slot, content.source.slot)};
+  return {...trust, electorate, weights: weightsOf(now), slot: Math.max(trust.slot, content.source.slot)};
 }
 
 /** @type {(charter: Fields<'Charter'>, decision: Fields<'Grant'> | Fields<'MemberChange'>) => boolean} */
@@ -106,21 +107,26 @@ const appoints = (charter, {content}) => equal(content.network, charter.network)
 
 /**
  * Whether arbiters have signed an exclusion, or administrators: founders, keys with a join, and those of these
- * appointments.
- * @type {(charter: Fields<'Charter'>, step: Fields<'Recovered'>, appointments: Fields<'Appointment'>[]) => boolean}
+ * appointments. A role that was seen outranks what came before it.
+ * @param {Fields<'Charter'>} charter
+ * @param {Trust} trust
+ * @param {Fields<'Recovered'>} step
+ * @param {Fields<'Appointment'>[]} appointments
  */
-function isApproved({rules: {membership, voting}}, {recovery: {approvals}, joins}, appointments) {
+function isApproved({rules: {membership, voting}}, {roles = {}}, {recovery: {approvals}, joins}, appointments) {
   /** @type {(given: Fields<'Approval'>[], keys: Uint8Array[], needed: number) => boolean} */
   const suffice = (given, keys, needed) =>
     given.filter(each => keys.some(key => equal(key, each.operator))).length >= needed;
   const {operators} = present(voting);
   if (operators && suffice(approvals, operators.keys, operators.needed)) return true;
   if (!membership) return false;
-  const admins = [...membership.admins, ...joins.map(join => join.body.sender)];
+  const known = [...membership.admins, ...joins.map(join => join.body.sender), ...Object.keys(roles).map(fromHex)];
+  const admins = known.filter(key => (roles[hex(key)] ?? ADMIN) % 4 === ADMIN);
   for (const {change, member, join} of appointments) {
-    if (suffice((change ?? present(join).grant).approvals, admins, membership.needed)) {
-      admins.push(change ? change.content.member : present(member));
-    }
+    const key = change ? change.content.member : present(member);
+    const seen = roles[hex(key)] ?? 0;
+    const isLater = change ? change.content.sequence >= Math.floor(seen / 4) : !seen;
+    if (isLater && suffice((change ?? present(join).grant).approvals, admins, membership.needed)) admins.push(key);
   }
   return suffice(approvals, admins, membership.needed);
 }
@@ -169,12 +175,12 @@ export async function afterExclusion(charter, trust, step) {
   }
   if (slot < trust.slot) return trust;
   for (const {body} of step.joins) checkTrue(body.join && appoints(charter, body.join.grant));
-  checkTrusted(isApproved(charter, step, step.appointments));
+  checkTrusted(isApproved(charter, trust, step, step.appointments));
   // An invitation names no key, so its holder can sign for any number of them.
   const promotions = step.appointments.filter(each => each.change);
-  if (!isApproved(charter, step, promotions)) return undefined;
+  if (!isApproved(charter, trust, step, promotions)) return undefined;
   const absent = content.absent.map(hex);
   const decided = {...trust.weights, ...(step.finality && pendingStakes(step.finality, slot))};
   const weights = Object.fromEntries(Object.entries(decided).filter(([key]) => !absent.includes(key)));
-  return {electorate: '0'.repeat(64), weights, slot};
+  return {...trust, electorate: '0'.repeat(64), weights, slot};
 }

@@ -6,10 +6,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -24,7 +22,6 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -300,24 +297,22 @@ public final class ValidatorHistory {
                 .count();
     }
 
-    /** The join and the first promotion of each administrator; none if founders have signed. */
+    /**
+     * All joins and promotions of administrators, because a client may have seen one removed in between; none if
+     * founders have signed whose roles have never changed.
+     */
     private List<RoleDecision> appointments(Recovery recovery, Function<Hash, Optional<Block>> blocks) {
-        Set<PublicKey> known = new LinkedHashSet<>(spec.membership().admins());
-        if (recovery.approvals().stream().allMatch(approval -> known.contains(approval.operator()))) {
+        if (recovery.approvals().stream()
+                .map(Recovery.Approval::operator)
+                .allMatch(key -> spec.membership().admins().contains(key)
+                        && position.state().accounts().member(key).sequence() == 0)) {
             return List.of();
         }
-        List<RoleDecision> first = new ArrayList<>();
-        for (Hash id : position.appointing()) {
-            for (RoleDecision appointment : blocks.apply(id).stream()
-                    .flatMap(ValidatorHistory::appointments)
-                    .toList()) {
-                if (first.size() < APPOINTMENTS_MAX
-                        && (appointment instanceof RoleDecision.Invited || known.add(appointment.member()))) {
-                    first.add(appointment);
-                }
-            }
-        }
-        return first;
+        return position.appointing().stream()
+                .flatMap(id -> blocks.apply(id).stream())
+                .flatMap(ValidatorHistory::appointments)
+                .limit(APPOINTMENTS_MAX)
+                .toList();
     }
 
     private static Stream<RoleDecision> appointments(Block block) {

@@ -19,6 +19,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -38,6 +39,7 @@ import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.KnownRoles;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.ProofRequest;
@@ -123,6 +125,27 @@ final class ValidatorHistoryTest {
                 });
     }
 
+    @Test
+    void aClientThatHasSeenAnAdministratorDismissedLearnsOfItsReturn() {
+        Club club = new Club(2);
+        for (MemberRole role : List.of(MemberRole.MEMBER, MemberRole.ADMIN, MemberRole.MEMBER, MemberRole.ADMIN)) {
+            club.change(INVITED.publicKey(), role);
+            club.grow(3);
+        }
+        club.running.remove(0);
+        club.grow(2);
+        club.exclude(KEYS.get(0));
+        club.grow(COMPLETING_BLOCKS);
+        Trust trust = Trust.inFounders(club.charter)
+                .knowing(new KnownRoles(
+                        Map.of(INVITED.publicKey(), new MemberEntry(Optional.of(MemberRole.MEMBER), 3))));
+
+        club.assertFollows(
+                "in office again",
+                trust,
+                StepSelection.of(club.charter, ProofRequest.of(trust), club.steps, club.certificates.getLast()));
+    }
+
     /** A network with an invited administrator. Its history is restored from the image before each exclusion. */
     private static final class Club {
         private final NetworkSpec spec;
@@ -178,7 +201,10 @@ final class ValidatorHistoryTest {
         }
 
         void change(int number, MemberRole role) {
-            PublicKey key = KEYS.get(number).publicKey();
+            change(KEYS.get(number).publicKey(), role);
+        }
+
+        void change(PublicKey key, MemberRole role) {
             MemberChange.Content content = new MemberChange.Content(
                     spec.id(),
                     key,

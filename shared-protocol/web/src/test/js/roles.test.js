@@ -1,0 +1,56 @@
+// A client that has seen an administrator removed, and the exclusions that it is offered afterwards.
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {Client, encode, hex, listMembers} from 'kindling-client';
+import {entries} from '../../main/resources/org/kindling/web/kindling/addresses.js';
+import {tagged} from '../../main/resources/org/kindling/web/kindling/bytes.js';
+import {changeDigest} from '../../main/resources/org/kindling/web/kindling/messages.js';
+import {afterExclusion} from '../../main/resources/org/kindling/web/kindling/validators.js';
+import {key} from '../support/ledger.js';
+import {Network} from '../support/network.js';
+
+const [FOUNDER, EVE, STRANGER] = [1, 2, 3].map(key);
+const ADMIN = 3;
+
+test('after a handover, only the successor and those whom she promotes exclude validators', async context => {
+  const network = new Network(context);
+  const {ledger} = network;
+  const {charter} = ledger;
+  charter.rules.membership = {admins: [FOUNDER.publicKey], needed: 1};
+  ledger.version = 3;
+  const assign = (member, role, changes) => {
+    ledger.entries.set(hex(entries.role(member.publicKey)), 4 * changes + role);
+    network.produce();
+  };
+  const listed = (member, role, changes) => ({key: hex(member.publicKey), role, changes, balance: 0});
+  const approval = (signer, digest) => [{operator: signer.publicKey, signature: signer.sign(digest)}];
+  const promotion = (member, sequence, signer) => {
+    const content = {network: charter.network, member: member.publicKey, role: ADMIN, sequence};
+    return {change: {content, approvals: approval(signer, changeDigest(content))}};
+  };
+  const client = network.client();
+  const excludes = (signer, ...appointments) => {
+    const {trust} = new Client(JSON.parse(JSON.stringify(client.save()))).save();
+    const content = {network: charter.network, branch: 0, lastFinal: {slot: trust.slot}, absent: []};
+    const approvals = approval(signer, tagged('recovery', encode('RecoveryContent', content)));
+    return afterExclusion(client.charter, trust, {recovery: {content, approvals}, appointments, joins: []});
+  };
+  assign(FOUNDER, ADMIN, 0);
+  network.members = [listed(FOUNDER, 'admin', 0)];
+  await listMembers(client);
+  assert.ok(await excludes(FOUNDER));
+
+  assign(EVE, ADMIN, 1);
+  assign(FOUNDER, 0, 1);
+  // The peer hides the removal.
+  network.members = [listed(FOUNDER, 'admin', 0), listed(EVE, 'admin', 1)];
+  await listMembers(client);
+  network.produce();
+  await client.prove([]);
+
+  await assert.rejects(excludes(FOUNDER), {code: 'untrusted'});
+  await assert.rejects(excludes(STRANGER, promotion(STRANGER, 0, FOUNDER)), {code: 'untrusted'});
+  await assert.rejects(excludes(FOUNDER, promotion(FOUNDER, 0, EVE)), {code: 'untrusted'});
+  assert.ok(await excludes(EVE, promotion(EVE, 0, FOUNDER)));
+  assert.ok(await excludes(FOUNDER, promotion(FOUNDER, 1, EVE)));
+});

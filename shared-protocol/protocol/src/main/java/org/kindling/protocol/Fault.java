@@ -145,7 +145,8 @@ public enum Fault {
     NOT_A_PARTY(Blame.NONE, "an answer to a request that only the other side can give"),
     NO_SUCH_DEBT(Blame.NONE, "a write-off of more than is owed"),
     NOT_DUE(Blame.NONE, "a claim for periods that are not the next due ones"),
-    SIGNER_REMOVED(Blame.NONE, "a transaction of the treasury or a shared account that a removed member has signed"),
+    SIGNER_REMOVED(
+            Blame.NONE, "a transaction of the treasury or a shared account that a key of a removed member has signed"),
 
     // snapshots
     BLOCK_NOT_VOUCHED(Blame.NONE, "a chain without the block that the invitation names"),
@@ -215,7 +216,7 @@ public enum Fault {
             case WRONG_DIRECTION ->
                 "the treasury pays deposits, expenses and write-offs, and receives withdrawals and dues";
             case SIGNER_REMOVED ->
-                "an administrator readmits that member, or gives the treasury new signers with 'kindling member recover'";
+                "an administrator admits that member or key with 'kindling member promote', or gives the treasury new signers with 'kindling member recover'";
             case INHERITANCE_OPEN -> "wait until the founder's peer has sent them";
             case BLOCK_NOT_VOUCHED -> "ask for a new invitation, and start the peer with it";
             case CERTIFICATE_TOO_OLD -> "show certificates in the order of their slots";

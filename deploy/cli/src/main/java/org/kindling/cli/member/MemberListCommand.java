@@ -62,7 +62,10 @@ final class MemberListCommand implements Runnable {
 
     @Override
     public void run() {
-        Roster roster = Roster.of(peer, printer);
+        Roster roster = Roster.ofNames(peer, printer);
+        if (roster.answer().value().allNamed().isPresent()) {
+            printer.message("warning: this peer still fetches the history, so it cannot tell how all members joined");
+        }
         if (!roster.isComplete()) {
             printer.message("warning: this peer is too old to tell when it saw the members, where their validators run"
                     + " and which decisions wait; update it, or ask another peer");
@@ -72,10 +75,7 @@ final class MemberListCommand implements Runnable {
                 .filter(member -> search == null || MemberName.matches(People.name(member), search))
                 .toList();
         if (printer.isJson()) {
-            printer.json(
-                    search == null
-                            ? roster.answer()
-                            : Answer.of(new MembersAnswer(all.rules(), found, all.invitations(), all.waiting())));
+            printer.json(search == null ? roster.answer() : Answer.of(all.with(found)));
             return;
         }
         People people = roster.people();

@@ -22,9 +22,11 @@ import org.kindling.cli.member.invitation.InvitationRecords;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.member.invitation.KnownInvitation.State;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.SoFar;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.client.PeerClient;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
@@ -59,13 +61,33 @@ public final class Roster {
 
     /** Fails in an open network. */
     public static Roster of(PeerOption peer, Printer printer) {
+        return of(peer, printer, /* needsHistory= */ true);
+    }
+
+    /** As {@link #of}, or without invitations from below a snapshot, if the peer knows all names. */
+    static Roster ofNames(PeerOption peer, Printer printer) {
+        return of(peer, printer, /* needsHistory= */ false);
+    }
+
+    private static Roster of(PeerOption peer, Printer printer, boolean needsHistory) {
         NetworkAnswer network = AdminOption.requireMembers(peer);
         List<KnownInvitation> recorded = peer.directory()
                 .map(InvitationRecords::in)
                 .map(records -> read(records, printer))
                 .orElse(List.of());
-        return peer.query(client -> new Roster(
-                network, client.answer(PeerRoutes.MEMBERS.at()), client.head().height(), recorded));
+        return peer.query(client ->
+                new Roster(network, members(client, needsHistory), client.head().height(), recorded));
+    }
+
+    private static Answer<MembersAnswer> members(PeerClient client, boolean needsHistory) throws IOException {
+        if (needsHistory) {
+            return client.answer(PeerRoutes.MEMBERS.at());
+        }
+        SoFar<Answer<MembersAnswer>> known = SoFar.members(client);
+        if (known.missing().isPresent()) {
+            throw known.missing().get();
+        }
+        return known.value();
     }
 
     private static List<KnownInvitation> read(InvitationRecords records, Printer printer) {

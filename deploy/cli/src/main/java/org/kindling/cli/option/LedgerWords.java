@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
@@ -42,8 +41,9 @@ public final class LedgerWords {
         return new LedgerWords(network.addressPrefix(), network.amounts(), () -> {
             try {
                 return Memberships.hasMembers(network)
-                        ? SoFar.read(peer, PeerRoutes.MEMBERS.at())
-                                .map(answer -> new People(network.name(), answer.members()))
+                        ? SoFar.members(peer)
+                                .map(answer -> new People(
+                                        network.name(), answer.value().members()))
                         : NO_MEMBERS;
             } catch (IOException e) {
                 throw CommandFailed.ofRequest(e);

@@ -10,8 +10,9 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.WalletFile;
@@ -29,6 +30,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.VouchedBlock;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -52,13 +54,14 @@ final class CommandsAfterSnapshotIT {
     @TempDir
     private Path directory;
 
-    @Test
-    void balancesAndTheNamesThatHaveArrivedNeedNoWholeHistory() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {RuleSet.SECOND_VERSION, RuleSet.LATEST_VERSION})
+    void balancesAndNamesNeedNoWholeHistory(int version) throws Exception {
         NetworkSpec spec = VotedChain.spec(
                         BLOCKS,
                         System.currentTimeMillis(),
                         List.of(new NetworkSpec.Allocation(Address.of(TREASURER.publicKey()), Amount.of(1_000))))
-                .with(new RuleSet(RuleSet.LATEST_VERSION, RuleSet.IDLE_MILLIS_MAX))
+                .with(new RuleSet(version, RuleSet.IDLE_MILLIS_MAX))
                 .with(new MembershipRules(
                         MembershipRules.Access.COMMUNITY,
                         Bytes.EMPTY,
@@ -91,10 +94,21 @@ final class CommandsAfterSnapshotIT {
             assertThat(run("wallet", "balance", wallet).out()).startsWith("700");
             CommandOutput paid = run("wallet", "send", wallet, "--to", "Anna=1", "--wait", "logged", "--json");
             assertThat(paid.out()).contains(Address.of(ANNA.publicKey()).text(spec.addressPrefix()));
-            assertThat(paid.err()).contains("still fetches the history");
             CommandOutput outdated = run("wallet", "send", wallet, "--to", "Ben=1");
-            assertThat(outdated.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
-            assertThat(outdated.err()).contains("'Ben' is not among the names that this peer has so far");
+            CommandOutput list = run("member", "list");
+            if (Feature.NAMES.isIn(version)) {
+                assertThat(paid.err()).doesNotContain("still fetches the history");
+                assertThat(outdated.exitCode()).isEqualTo(ExitCode.USAGE.code());
+                assertThat(list.out()).contains("Anna", "Bert").doesNotContain("Ben");
+                assertThat(run("wallet", "send", wallet, "--to", "bert=1", "--wait", "logged", "--json")
+                                .out())
+                        .contains(Address.of(BEN.publicKey()).text(spec.addressPrefix()));
+            } else {
+                assertThat(paid.err()).contains("still fetches the history");
+                assertThat(outdated.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
+                assertThat(outdated.err()).contains("'Ben' is not among the names that this peer has so far");
+                assertThat(list.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
+            }
             assertThat(run("wallet", "history", wallet).exitCode()).isEqualTo(ExitCode.NOT_READY.code());
         } finally {
             Await.result(facilities.close(), "the workers did not stop");
@@ -120,7 +134,7 @@ final class CommandsAfterSnapshotIT {
 
     private void damageBlockWith(String text) throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("server"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(each -> each.endsWith("blocks.log")).toList()) {
                 String content = Files.readString(file, StandardCharsets.ISO_8859_1);
                 Files.writeString(file, content.replace(text, "?".repeat(text.length())), StandardCharsets.ISO_8859_1);
             }

@@ -157,6 +157,13 @@ final class TreasuryIT {
             club.play("""
                     admin@me$ member revoke Ben --dry-run
                     err: also signs for the treasury
+                    me$ wallet set-keys ~/bens-new.wallet --account Ben --signer ~/bens-new.wallet --wait final
+                    admin@me$ member revoke Ben --wait final
+                    me$ treasury deposit ~/bens-new.wallet --to Cleo=1
+                    exit: 4
+                    err: a key of a removed member … member promote
+                    admin@me$ member promote ~/bens-new.wallet --role member --wait final
+                    me$ treasury deposit ~/bens-new.wallet --to Cleo=1
                     me$ treasury signers ~/anna.wallet Anna --save ~/change.txt
                     err: 1 more signer
                     me$ wallet cosign ~/cleo.wallet ~/change.txt --wait final

@@ -85,6 +85,11 @@ public record MemberAnswer(
         public static final Provenance NONE = new Provenance(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
+        /** With a name whose transaction is not known. */
+        public Provenance named(String other) {
+            return new Provenance(origin, Optional.of(other), invitation, joined, Optional.empty());
+        }
+
         /** With the name that a transaction gave. */
         public Provenance named(String other, Hash transaction) {
             return new Provenance(origin, Optional.of(other), invitation, joined, Optional.of(transaction));

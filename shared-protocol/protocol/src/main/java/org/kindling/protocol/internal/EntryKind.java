@@ -66,6 +66,13 @@ public enum EntryKind {
     /** The {@link #mark} of the transaction that last renamed a member. */
     RENAMED(Domain.MEMBERSHIP, 27, Scope.KEY),
 
+    /** The member for whose account a key without a role has signed alone, in words; by the address of that key. */
+    HOLDER(Domain.MEMBERSHIP, 28, Scope.ACCOUNT),
+    /** The key that was last added to the list of members, in words. */
+    LAST_LISTED(Domain.MEMBERSHIP, 29, Scope.NETWORK_WORDS),
+    /** A line of that list, in words: the key before this member, or its own for the first; then its name. */
+    LISTING(Domain.MEMBERSHIP, 30, Scope.ACCOUNT),
+
     /** How often the keys of an account have changed. */
     KEY_CHANGES(Domain.ACCOUNT_KEYS, 16, Scope.ACCOUNT),
     /** How long a recovery of an account takes, in milliseconds; 0 if its owner allows none. */

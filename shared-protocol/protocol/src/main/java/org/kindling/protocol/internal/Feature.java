@@ -46,7 +46,11 @@ public enum Feature {
     /** A network can choose the length of a stall and the size of its blocks. */
     SETTINGS(3),
     /** Periods for objections pause while nothing can be written. */
-    PAUSES(3);
+    PAUSES(3),
+    /** The key that alone signs for a member's account is barred with that member. */
+    HOLDERS(3),
+    /** The state lists the members with their names. */
+    NAMES(3);
 
     private final int firstVersion;
 

@@ -9,14 +9,14 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.protocol.crypto.PublicKey;
 
 /**
- * Finds the keys that a member has moved its account to, and that sign for other accounts too. The ledger cannot tell
- * who holds them, so an administrator decides (decision 50).
+ * Finds the keys that a member has moved its account to, and that sign for other accounts too. The ledger bars only
+ * those that have signed alone for it, so an administrator decides about the others (decision 50).
  *
  * @param members the present and former ones
  * @param label names a member in a sentence
  */
 public record HeldKeys(PeerOption peer, List<MemberAnswer> members, Function<PublicKey, String> label) {
-    /** One warning for each such key that a removal of the member leaves in place. */
+    /** One warning for each such key that a removal of the member may leave in place. */
     public List<String> warnings(PublicKey leaving) {
         List<PublicKey> held = members.stream()
                 .filter(member -> member.key().equals(leaving) && !isTreasury(member))
@@ -32,10 +32,11 @@ public record HeldKeys(PeerOption peer, List<MemberAnswer> members, Function<Pub
                     .map(other -> isTreasury(other) ? "the treasury" : label.apply(other.key()))
                     .collect(Collectors.joining(" and "));
             if (!others.isEmpty()) {
-                lines.add("warning: a key of its account also signs for " + others + ", and keeps its access. If "
+                lines.add("warning: a key of its account also signs for " + others + ", and may keep its access. If "
                         + label.apply(leaving) + " holds that key, replace it there with 'kindling wallet set-keys',"
                         + " and bar it at once: kindling member revoke " + key.hex()
-                        + " --force --admin-key FILE --data DIR");
+                        + " --force --admin-key FILE --data DIR. If another person holds it and it is barred, too,"
+                        + " admit that key with 'kindling member promote'");
             }
         }
         return lines;

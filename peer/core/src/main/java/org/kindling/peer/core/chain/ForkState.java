@@ -254,6 +254,7 @@ public final class ForkState {
                         REQUEST,
                         REQUESTS,
                         BOOKED,
+                        HOLDER,
                         COSIGNED -> entries.stream().map(Inheritance.Entry::address);
                 // Taken with the requests.
                 case REMOVALS -> known.stream().flatMap(this::removals);
@@ -261,6 +262,9 @@ public final class ForkState {
                 case DEBTS, SUPPLY, STALL_CHANGED, STALL_IN_FORCE -> Stream.of(kind.at());
                 // Taken with the member.
                 case RENAMED -> known.stream().map(kind::at);
+                case LISTING ->
+                    accounts().flatMap(account -> StoredBytes.addresses(state, index -> kind.at(account, index)));
+                case LAST_LISTED -> StoredBytes.addresses(state, kind::at);
                 // Taken with the keys.
                 case RECOVERY_DELAY, RECOVERY_DUE -> accounts().map(account -> kind.at(account, 0));
                 case FIRST_KEY, SIGNERS, NEXT_SIGNERS ->

@@ -45,13 +45,14 @@ public final class ReadAccess {
                 && signsFor(view, account, signer);
     }
 
-    /** The keys of a pending recovery count, because the administrators have named them. */
+    /** A barred key does not count. The keys of a pending recovery do, because the administrators have named them. */
     public static boolean signsFor(PeerView view, PublicKey account, PublicKey signer) {
-        return view.keys(Address.of(account))
-                .map(status -> Stream.concat(
-                                Stream.of(status.keys().signers()),
-                                status.recovery().map(KeyStatus.Pending::signers).stream())
-                        .anyMatch(signers -> signers.keys().contains(signer)))
-                .orElse(signer.equals(account));
+        return !StateView.of(view::account).isBarred(signer, account)
+                && view.keys(Address.of(account))
+                        .map(status -> Stream.concat(
+                                        Stream.of(status.keys().signers()),
+                                        status.recovery().map(KeyStatus.Pending::signers).stream())
+                                .anyMatch(signers -> signers.keys().contains(signer)))
+                        .orElse(signer.equals(account));
     }
 }

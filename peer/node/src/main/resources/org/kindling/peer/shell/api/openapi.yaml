@@ -1221,6 +1221,7 @@ components:
       properties:
         rules: {$ref: "#/components/schemas/MembershipRules"}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
+        allNamed: {type: boolean, description: "true for a partial answer that has all members with their names, as in a network that was founded under version 3 of the rules; otherwise absent"}
         invitations:
           type: array
           description: "the invitations that have admitted a member; the ledger knows no others"

@@ -159,6 +159,12 @@ public interface StateView {
         return hasKeyChanges() ? StoredKeys.read(this, account) : Optional.empty();
     }
 
+    /** Whether a signer of an account is a removed member, or another key of one that has no role of its own. */
+    default boolean isBarred(PublicKey signer, PublicKey account) {
+        MemberEntry own = member(signer);
+        return own.isKnown() ? own.isRemoved() : StoredHolders.isBarred(this, signer, account);
+    }
+
     /** How long a recovery of this account takes; 0 if there can be none. The treasury always has one. */
     default long recoveryMillis(PublicKey firstKey) {
         long chosen = number(EntryKind.RECOVERY_DELAY.at(Address.of(firstKey), 0));
@@ -223,12 +229,11 @@ public interface StateView {
         return StoredBooks.progress(this, request);
     }
 
-    /** The present signers of the payer that have voted for a request, and are not removed. */
+    /** The present signers of the payer that have voted for a request, and are not barred. */
     default List<PublicKey> cosigners(Request request) {
         return keys(request.from()).stream()
                 .flatMap(status -> status.keys().signers().keys().stream())
-                .filter(key -> number(StoredBooks.vote(request, key)) > 0
-                        && !member(key).isRemoved())
+                .filter(key -> number(StoredBooks.vote(request, key)) > 0 && !isBarred(key, request.payer()))
                 .toList();
     }
 

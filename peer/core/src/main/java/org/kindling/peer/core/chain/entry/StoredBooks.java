@@ -22,9 +22,7 @@ public final class StoredBooks {
     private StoredBooks() {}
 
     static Optional<PublicKey> treasury(StateView state) {
-        return Optional.of(StoredBytes.read(state, EntryKind.TREASURY::at))
-                .filter(key -> key.size() > 0)
-                .map(PublicKey::new);
+        return StoredBytes.key(state, EntryKind.TREASURY::at);
     }
 
     /** Rationale for the first test: it is asked for each transaction. */

@@ -1,9 +1,11 @@
 package org.kindling.peer.core.chain.entry;
 
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 
 /** A short value in the nonces of consecutive entries of the state: its length, then six bytes in each. */
@@ -22,6 +24,11 @@ public final class StoredBytes {
             }
         }
         return Bytes.wrap(value);
+    }
+
+    /** A value that is a key; empty if there is none. */
+    static Optional<PublicKey> key(StateView state, IntFunction<Address> at) {
+        return Optional.of(read(state, at)).filter(key -> !key.isEmpty()).map(PublicKey::new);
     }
 
     /** The addresses of all entries of a value. */

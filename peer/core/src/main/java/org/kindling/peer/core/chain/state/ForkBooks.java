@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredSettings;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
@@ -40,6 +41,9 @@ public final class ForkBooks {
             requests.put(StoredBooks.entry(request), request);
             request.once().ifPresent(mark -> carried.add(EntryKind.BOOKED.at(request.from(), mark)));
         }
+        StoredHolders.soleSigner(transaction.body()).stream()
+                .flatMap(StoredHolders::entries)
+                .forEach(carried::add);
         Payloads.booking(payload)
                 .flatMap(Payload.Booking::once)
                 .ifPresent(mark -> carried.add(EntryKind.BOOKED.at(transaction.sender(), mark)));
@@ -74,7 +78,7 @@ public final class ForkBooks {
                 .toList();
     }
 
-    /** The treasury, settings, used marks, and the progress of all requests. A fork counts removals anew. */
+    /** The treasury, settings, used marks, holders, and the progress of all requests. Removals are counted anew. */
     public List<Inheritance.Entry> entries(StateView state) {
         Map<Address, Long> values = new TreeMap<>();
         Stream.concat(carried.stream(), StoredBytes.addresses(state, EntryKind.TREASURY::at))

@@ -16,7 +16,7 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MemberName;
 
-/** The names of members. They are not in the state, but follow from the transactions of a chain, oldest first. */
+/** The names of members under all rules, with their proofs: they follow from a chain's transactions, oldest first. */
 public final class GivenNames {
     private final Map<PublicKey, Name> names = new TreeMap<>();
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -98,7 +99,7 @@ public final class PayloadRules {
 
     /**
      * In a community only members write. The rule of a free payload has its own condition. The treasury belongs to the
-     * club: it outlives the role of its first key, and a removed signer can neither pay nor object to its recovery.
+     * club: it outlives the role of its first key, and a barred signer can neither pay nor object to its recovery.
      */
     private Optional<Fault> writerFault(StateView state, Transaction transaction, long version) {
         TransactionBody body = transaction.body();
@@ -109,7 +110,7 @@ public final class PayloadRules {
             Stream<PublicKey> signers = body.signers().isEmpty()
                     ? Stream.of(body.sender())
                     : transaction.approvals().stream().map(Recovery.Approval::operator);
-            return signers.anyMatch(key -> state.member(key).isRemoved())
+            return signers.anyMatch(key -> state.isBarred(key, body.sender()))
                     ? Optional.of(Fault.SIGNER_REMOVED)
                     : Optional.empty();
         }
@@ -125,6 +126,7 @@ public final class PayloadRules {
 
     static void apply(StateEditor state, StakeChanges stakes, PayloadRule rule, RuleContext context) {
         Quota.apply(state, context.transaction());
+        StoredHolders.note(state, context.transaction().body());
         rule.apply(state, stakes, context);
     }
 

@@ -13,6 +13,7 @@ import org.kindling.api.member.MembersAnswer;
 import org.kindling.api.member.People;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.shell.api.answer.MemberAnswers;
 import org.kindling.peer.shell.disk.ChainPosition;
@@ -30,10 +31,11 @@ import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberName;
 
 /**
  * Where the members and the used invitations come from. The index names the transactions that have changed membership,
- * the state decides who is a member now.
+ * the state decides who is a member now. Below a snapshot, the state also adds the members that it lists.
  */
 final class MemberHistory {
     private static final int PAGE_LINES = 1_000;
@@ -156,11 +158,21 @@ final class MemberHistory {
     }
 
     List<MemberAnswer> members(PeerView view) {
+        Map<PublicKey, Provenance> all = new LinkedHashMap<>();
+        origins.forEach((member, origin) -> all.put(member, named(view, member, origin)));
+        if (view.history().hasGap()) {
+            for (Inheritance.Member listed : StoredNames.all(view::account)) {
+                Provenance known = all.getOrDefault(listed.key(), Provenance.NONE);
+                String name = MemberName.shown(listed.name());
+                all.put(
+                        listed.key(),
+                        name.isEmpty() || known.name().equals(Optional.of(name)) ? known : known.named(name));
+            }
+        }
         People people = new People(
                 view.spec().name(),
-                origins.entrySet().stream()
-                        .map(origin -> MemberAnswers.member(
-                                view, origin.getKey(), named(view, origin.getKey(), origin.getValue())))
+                all.entrySet().stream()
+                        .map(member -> MemberAnswers.member(view, member.getKey(), member.getValue()))
                         .toList());
         return people.members().stream()
                 .map(member -> people.isMachine(member) ? member.asMachine() : member)

@@ -16,6 +16,7 @@ import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.membership.MemberRole;
 
 /** The members of the network, and what decisions about them would do. */
@@ -51,7 +52,10 @@ public final class MemberRoutes {
                 MemberAnswers.rules(view.spec().membership()),
                 history.value().members(view),
                 Optional.of(history.value().invitations()),
-                Optional.of(MemberAnswers.waiting(view)));
+                Optional.of(MemberAnswers.waiting(view)),
+                Optional.of(true)
+                        .filter(any -> view.history().hasGap()
+                                && Feature.NAMES.isIn(view.spec().firstRules())));
     }
 
     /** What it would do to give a key a role. */

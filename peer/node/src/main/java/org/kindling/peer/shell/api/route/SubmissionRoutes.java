@@ -237,6 +237,7 @@ public final class SubmissionRoutes {
                     DECISION_CONTRADICTED,
                     RULES_TOO_OLD,
                     WRONG_SIGNERS,
+                    SIGNER_REMOVED,
                     QUOTA_USED_UP,
                     INHERITANCE_OPEN -> new Problem(422, fault.slug(), "Refused", withRemedy);
             default -> Problem.refused(fault);

@@ -18,7 +18,6 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.SessionRoutes;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
-import org.kindling.api.member.MembersAnswer;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
@@ -148,14 +147,10 @@ final class PublicRoutes {
             // A wallet of an earlier release asks for a proof of the balance of each listed member.
             boolean isComplete = Parameters.words(context, "with").contains("books");
             return members.members(context)
-                    .map(all -> new MembersAnswer(
-                            all.rules(),
-                            all.members().stream()
-                                    .filter(member -> isComplete || visibility.shows(Address.of(member.key())))
-                                    .map(member -> shown(member, visibility))
-                                    .toList(),
-                            all.invitations(),
-                            all.waiting()));
+                    .map(all -> all.with(all.members().stream()
+                            .filter(member -> isComplete || visibility.shows(Address.of(member.key())))
+                            .map(member -> shown(member, visibility))
+                            .toList()));
         });
         serveMembers(
                 PeerRoutes.MEMBER,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -35,6 +36,7 @@ public record InheritRule(PayloadV2.Inherit payload) implements PayloadRule {
                 state.setMember(member.key(), new MemberEntry(Optional.of(MemberRole.MEMBER), 0));
             }
         }
+        payload.part().named().forEach(member -> StoredNames.add(state, member.key(), member.name()));
         payload.part().keys().forEach(keys -> state.setKeys(keys.account(), keys.keys()));
         Inheritance.Books books = payload.part().books();
         for (Inheritance.Member member : books.removed()) {

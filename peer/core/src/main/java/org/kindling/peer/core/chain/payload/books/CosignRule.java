@@ -30,10 +30,10 @@ public record CosignRule(Payload.Cosign payload) implements PayloadRule {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
         Optional<Signers> signers = signers(state).filter(all -> all.keys().contains(context.sender()));
-        if (signers.isEmpty()) {
+        if (signers.isEmpty() || isReplaced(state, context.sender())) {
             return Optional.of(Fault.WRONG_SIGNERS);
         }
-        if (state.member(context.sender()).isRemoved()) {
+        if (state.isBarred(context.sender(), account)) {
             return Optional.of(Fault.SIGNER_REMOVED);
         }
         return payload.answer()
@@ -41,6 +41,13 @@ public record CosignRule(Payload.Cosign payload) implements PayloadRule {
                 .orElseGet(() -> payload.requests().stream()
                         .flatMap(request -> AskRule.newRequestFault(state, request).stream())
                         .findFirst());
+    }
+
+    /** Such a key would use up the nonces and the quota of an account that it has lost. */
+    private static boolean isReplaced(StateView state, PublicKey sender) {
+        return state.keys(Address.of(sender))
+                .filter(status -> !status.keys().signers().keys().contains(sender))
+                .isPresent();
     }
 
     private Optional<Signers> signers(StateView state) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
@@ -65,6 +66,9 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
         MemberEntry before = state.member(member);
         if (!before.isKnown() && content().role().isEmpty()) {
             state.withdraw(member);
+        }
+        if (content().role().isPresent()) {
+            StoredNames.add(state, member, "");
         }
         context.members().assign(state, stakes, member, after(before));
         if (content().isNotice()) {

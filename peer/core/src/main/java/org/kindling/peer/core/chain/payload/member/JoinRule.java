@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.payload.member;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -30,6 +31,7 @@ public record JoinRule(Payload.Join payload) implements PayloadRule {
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         state.use(grant().invitation());
+        StoredNames.set(state, context.sender(), grant().name());
         context.members().assign(state, stakes, context.sender(), new MemberEntry(Optional.of(grant().role()), 0));
     }
 

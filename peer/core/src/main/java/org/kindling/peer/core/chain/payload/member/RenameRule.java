@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.payload.member;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -28,5 +29,6 @@ public record RenameRule(PayloadV2.Rename payload) implements PayloadRule {
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         state.rename(payload.member(), context.transaction().id());
+        StoredNames.set(state, payload.member(), payload.name());
     }
 }

@@ -1,0 +1,74 @@
+package org.kindling.peer.core.chain.entry;
+
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/**
+ * Links the other keys of a member to it. Rationale for the signature of such a key: a member can name any key as its
+ * signer, also that of another person.
+ */
+public final class StoredHolders {
+
+    /** The length of a key, and its bytes. */
+    private static final int WORDS = 7;
+
+    private StoredHolders() {}
+
+    /** The key that has signed alone for another account than its own. */
+    public static Optional<PublicKey> soleSigner(TransactionBody body) {
+        return body.signers()
+                .filter(signers -> signers.keys().size() == 1)
+                .map(signers -> signers.keys().get(0))
+                .filter(key -> !key.equals(body.sender()));
+    }
+
+    /** Notes a valid transaction. A key keeps its first holder for as long as that is a member. */
+    public static void note(StateEditor state, TransactionBody body) {
+        soleSigner(body)
+                .filter(key -> state.has(Feature.HOLDERS)
+                        && isPersonal(state, body.sender())
+                        && !state.member(key).isKnown()
+                        && read(state, key)
+                                .filter(holder -> isPersonal(state, holder))
+                                .isEmpty())
+                .ifPresent(key ->
+                        StoredBytes.write(state, words(key), body.sender().bytes()));
+    }
+
+    /** Whether the holder of a key is removed, and the key is not the only signer of this member's account. */
+    static boolean isBarred(StateView state, PublicKey key, PublicKey account) {
+        return read(state, key)
+                        .filter(holder -> state.member(holder).isRemoved() && !state.isTreasury(holder))
+                        .isPresent()
+                && !(isPersonal(state, account)
+                        && state.keys(Address.of(account))
+                                .filter(status -> status.keys().signers().equals(Signers.of(key)))
+                                .isPresent());
+    }
+
+    /** The entries that name the holder of this key. */
+    public static Stream<Address> entries(PublicKey key) {
+        return IntStream.range(0, WORDS).mapToObj(words(key));
+    }
+
+    private static boolean isPersonal(StateView state, PublicKey account) {
+        return state.member(account).role().isPresent() && !state.isTreasury(account);
+    }
+
+    private static Optional<PublicKey> read(StateView state, PublicKey key) {
+        return StoredBytes.key(state, words(key));
+    }
+
+    private static IntFunction<Address> words(PublicKey key) {
+        Address address = Address.of(key);
+        return word -> EntryKind.HOLDER.at(address, word);
+    }
+}

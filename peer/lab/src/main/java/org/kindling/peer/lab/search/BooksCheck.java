@@ -4,7 +4,10 @@ import static org.kindling.peer.lab.scenario.membership.Club.view;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.membership.Club;
 import org.kindling.peer.lab.scenario.rules.Bookkeeper;
@@ -50,6 +53,26 @@ final class BooksCheck {
 
     Bookkeeper at(LabPeer running) {
         return staff.at(running);
+    }
+
+    /** The key that has paid from a removed member's account does not read as a signer of the treasury. */
+    void checkOtherKeys(LabPeer at) {
+        PeerView view = view(at);
+        if (view.memberKey(Founding.BOB.publicKey()).role().isPresent()
+                || view.history().hasGap()
+                || staff.successors().isEmpty()) {
+            return;
+        }
+        LedgerAudit audit = audit(at);
+        for (KeyPair key : staff.successors()) {
+            if (audit.isBarred(key.publicKey())) {
+                club.count("other-key-barred");
+                if (ReadAccess.fault(view, Founding.FOUNDER.publicKey(), key.publicKey(), Optional.empty())
+                        .isEmpty()) {
+                    club.fail(ClubProperty.READING, "another key of a removed member reads on");
+                }
+            }
+        }
     }
 
     void collect() {

@@ -95,6 +95,10 @@ public record ClubEvent(Kind kind, int machine) {
         /** The treasury gets other signers. */
         HAND_OVER(FOUNDER),
         RECOVER_TREASURY(FOUNDER),
+        /** The member that is a second signer moves its own account to a key, which also signs for the treasury. */
+        OTHER_KEY(FOUNDER),
+        /** The invited administrator becomes an ordinary member, or an administrator again. */
+        DISMISS(FOUNDER),
         /** Validators can be excluded only after 20 seconds. */
         CHOOSE_STALL(FOUNDER),
         /** An owner objects to a recovery while all other machines sleep until after its delay. */

@@ -1,5 +1,6 @@
 package org.kindling.peer.lab.search;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.RoleDecision;
@@ -50,11 +52,8 @@ final class ForgedProofs {
                     new LedgerProof(
                             real.charter(), real.steps(), real.finality(), last.target(), List.of(), List.of()));
         }
-        Validators trusted = last.certificate().electorate().now();
-        PublicKey lightest =
-                Collections.min(trusted.keys(), Comparator.comparing((PublicKey key) -> trusted.weightOf(key)));
-        long thirds = club.founding().stall() == Voting.Stall.LEAK ? 1 : 2;
-        if (3 * trusted.weightOf(lightest) > thirds * trusted.total()) {
+        PublicKey lightest = lightest();
+        if (decidesAlone(lightest)) {
             all.put("a block of a stranger", signedBy(Founding.key("stranger"), List.of()));
         } else {
             KeyPair validator = club.machineOf(lightest).plan().validator();
@@ -66,9 +65,38 @@ final class ForgedProofs {
         return all;
     }
 
-    private ValidatorStep exclusionOfAllBut(PublicKey kept) {
+    /** With a promotion from her time in office; empty if the validator needs no exclusion. */
+    Optional<LedgerProof> byFormerAdministrator() {
+        if (decidesAlone(lightest())) {
+            return Optional.empty();
+        }
+        List<KeyPair> signers = new ArrayList<>(club.founding().admins());
+        MemberChange.Content promotion =
+                new MemberChange.Content(club.spec().id(), Founding.EVE.publicKey(), Optional.of(MemberRole.ADMIN), 0);
+        RoleDecision promoted =
+                new RoleDecision.Promoted(new MemberChange(promotion, Club.approvals(signers, promotion::sign)));
+        signers.set(0, Founding.EVE);
+        Recovery.Content content = allBut(lightest());
+        return Optional.of(signedBy(
+                club.machineOf(lightest()).plan().validator(),
+                List.of(new ValidatorStep.Recovered(
+                        new Recovery(content, Club.approvals(signers, content::sign)), List.of(promoted)))));
+    }
+
+    private PublicKey lightest() {
+        Validators trusted = last.certificate().electorate().now();
+        return Collections.min(trusted.keys(), Comparator.comparing((PublicKey key) -> trusted.weightOf(key)));
+    }
+
+    private boolean decidesAlone(PublicKey validator) {
+        Validators trusted = last.certificate().electorate().now();
+        long thirds = club.founding().stall() == Voting.Stall.LEAK ? 1 : 2;
+        return 3 * trusted.weightOf(validator) > thirds * trusted.total();
+    }
+
+    private Recovery.Content allBut(PublicKey kept) {
         Vote.Content votes = last.certificate().content();
-        Recovery.Content content = new Recovery.Content(
+        return new Recovery.Content(
                 votes.network(),
                 votes.rulesId(),
                 votes.source(),
@@ -76,6 +104,10 @@ final class ForgedProofs {
                         .filter(key -> !key.equals(kept))
                         .sorted()
                         .toList());
+    }
+
+    private ValidatorStep exclusionOfAllBut(PublicKey kept) {
+        Recovery.Content content = allBut(kept);
         List<KeyPair> signers = List.of(Founding.key("stranger"), Founding.EVE)
                 .subList(0, club.spec().membership().adminsNeeded());
         Invitation spent = club.founding().invitation(club.spec(), "Eve", MemberRole.ADMIN);

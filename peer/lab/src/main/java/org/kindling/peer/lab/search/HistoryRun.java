@@ -144,6 +144,7 @@ final class HistoryRun {
             club.running().forEach(verifiers::visit);
         }
         club.running().forEach(this::checkReaders);
+        club.running().forEach(books::checkOtherKeys);
     }
 
     /** A key reads exactly if it could sign for the account, now or after its recovery, and is not removed. */
@@ -160,7 +161,10 @@ final class HistoryRun {
             expectReader(
                     view,
                     Founding.BOB,
-                    view.memberKey(Founding.BOB.publicKey()).role().isPresent(),
+                    view.memberKey(Founding.BOB.publicKey()).role().isPresent()
+                            && (present.contains(Founding.BOB.publicKey())
+                                    || view.keys(Founding.addressOf(Founding.BOB))
+                                            .isEmpty()),
                     "member");
         });
     }
@@ -226,6 +230,8 @@ final class HistoryRun {
             case CONFIGURE -> () -> office.ifPresent(Bookkeeper::configure);
             case HAND_OVER -> () -> office.ifPresent(Bookkeeper::handOver);
             case RECOVER_TREASURY -> () -> office.ifPresent(Bookkeeper::recoverTreasury);
+            case OTHER_KEY -> () -> office.ifPresent(Bookkeeper::useOtherKey);
+            case DISMISS -> () -> place.ifPresent(commands::dismissOrRecall);
             case CHOOSE_STALL -> () -> office.ifPresent(at -> at.chooseStall(BooksCheck.PERIOD.toMillis()));
             case OBJECT -> () -> place.ifPresent(books::objectDuringSleep);
         };

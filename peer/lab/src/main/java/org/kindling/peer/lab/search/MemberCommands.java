@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.membership.Club;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PartlySigned;
@@ -105,7 +107,7 @@ final class MemberCommands {
     void exclude(LabPeer at, List<PublicKey> validators) {
         List<KeyPair> signers = new ArrayList<>(club.founding().admins());
         int turn = Math.floorMod(club.simulation().seed() + exclusions++, 3);
-        if (turn == 1) {
+        if (turn == 1 && isEveInOffice(at)) {
             signers.set(0, EVE);
         } else if (turn == 0 && !club.founding().operators().isEmpty()) {
             signers = club.founding().operators();
@@ -118,6 +120,17 @@ final class MemberCommands {
         club.note(validators.stream().map(club::machineOf).toList() + " are excluded");
         submissions.submit(
                 at, signers.get(0), new Payload.GoOn(new Recovery(content, Club.approvals(signers, content::sign))));
+    }
+
+    void dismissOrRecall(LabPeer at) {
+        decide(at, EVE.publicKey(), Optional.of(isEveInOffice(at) ? MemberRole.MEMBER : MemberRole.ADMIN));
+    }
+
+    /** False while a decision about her waits. */
+    private static boolean isEveInOffice(LabPeer at) {
+        MemberEntry eve = StateView.of(view(at)::account).member(EVE.publicKey());
+        return eve.is(MemberRole.ADMIN)
+                && view(at).forecast(EVE.publicKey(), Optional.empty()).sequence() == eve.sequence();
     }
 
     void rename(LabPeer at) {

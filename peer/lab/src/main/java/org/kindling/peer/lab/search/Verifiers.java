@@ -3,7 +3,9 @@ package org.kindling.peer.lab.search;
 import static org.kindling.peer.lab.scenario.membership.Club.view;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +16,15 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.KnownRoles;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofRefused;
 import org.kindling.protocol.proof.ProofRequest;
@@ -60,10 +66,12 @@ final class Verifiers {
         List<ValidatorStep> steps = stepsOf(view(machine));
         latest = finality.slot();
         wallets.get(0).expectAccepted(proof.get(), steps);
+        wallets.get(0).review(view(machine));
         if (!finality.certificate().electorate().root().equals(electorate)) {
             electorate = finality.certificate().electorate().root();
             Wallet saved = new Wallet("a wallet saved in slot " + latest, Optional.of(finality));
             saved.expectAccepted(proof.get(), steps);
+            saved.review(view(machine));
             wallets.add(saved);
             wallets.add(new Wallet("a link of slot " + latest, Optional.of(finality)));
         }
@@ -87,6 +95,8 @@ final class Verifiers {
                 club.fail(ClubProperty.FORGED_PROOFS, "a wallet accepts " + how);
             }
         });
+        target.review(view(machine));
+        target.expectFormerAdministratorRefused(new ForgedProofs(club, target.served(proof.get(), steps)));
     }
 
     List<VerifierCase> cases() {
@@ -150,6 +160,47 @@ final class Verifiers {
                     .ifPresent(reason -> club.fail(
                             ClubProperty.GENUINE_PROOFS,
                             name + " refuses the final block " + proof.header().height() + " as " + Slug.of(reason)));
+        }
+
+        /** Lists the members, as of the proof that it has just accepted. */
+        void review(PeerView view) {
+            LedgerProof proof = view.prove(club.people().stream()
+                            .map(person -> EntryKind.MEMBER.at(person.publicKey()))
+                            .toList())
+                    .orElseThrow();
+            if (trust != null && !finalityOf(proof).slot().isAfter(trust.slot())) {
+                Map<Address, Account> entries = new HashMap<>();
+                proof.accounts()
+                        .forEach(path -> entries.put(
+                                path.address(),
+                                path.verify(proof.header().stateRoot()).orElseThrow()));
+                trust = trust.knowing(KnownRoles.NONE.with(Founding.sorted(club.people()), entries));
+            }
+        }
+
+        /** It counts as tried only if a wallet that has seen no role is misled. */
+        void expectFormerAdministratorRefused(ForgedProofs forger) {
+            Trust known = trust;
+            Optional<LedgerProof> forged = forger.byFormerAdministrator();
+            if (known != null
+                    && forged.isPresent()
+                    && known.roles().entries().containsKey(Founding.EVE.publicKey())
+                    && !known.roles().administrators().contains(Founding.EVE.publicKey())
+                    && accepts(
+                            new Trust(charter, known.electorate(), known.validators(), known.slot()), forged.get())) {
+                club.count("former-administrator");
+                if (accepts(known, forged.get())) {
+                    club.fail(ClubProperty.FORGED_PROOFS, "a wallet accepts an exclusion by a former administrator");
+                }
+            }
+        }
+
+        private boolean accepts(Trust by, LedgerProof proof) {
+            try {
+                return by.verify(proof, SignatureRule.best()).isFinal();
+            } catch (ProofRefused e) {
+                return false;
+            }
         }
 
         /** The proof with the steps that a peer chooses. Pages of earlier releases open a link by its slot alone. */

@@ -66,6 +66,9 @@ final class SmallClubsStory {
             a chosen stall delays the advice to exclude   | 2 | WAIT      | choose-stall lose    | chosen-stall-awaited
             dues are collected once after weeks and splits | 2 | OPERATOR | dues split off heal deposit | request-paid
             a fork keeps debts, orders, votes and removals | 1 | WAIT | spend dues cosign expel fork | fork-compared
+            another key is barred with its member, also in a fork | 1 | WAIT | other-key expel cosign fork | other-key-barred
+            a former administrator misleads no wallet     | 2 | WAIT      | dismiss              | former-administrator
+            wallets follow one that is in office again    | 2 | WAIT      | dismiss dismiss lose | remedy-exclude
             a wrong clock collects nothing early          | 2 | WAIT      | dues ahead           | request-paid
             """)
     @Tag("processes")

@@ -17,6 +17,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.Slots;
 import org.kindling.peer.lab.scenario.rules.RuleCommands;
+import org.kindling.peer.lab.scenario.rules.SideBooks;
 import org.kindling.peer.lab.scenario.rules.Treasury;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -45,6 +46,7 @@ final class ClubCommands {
 
     private final Club club;
     private final Treasury treasury;
+    private final SideBooks books;
     private final List<Invitation> invitations = new ArrayList<>();
     private final Map<String, Long> outcomes = new TreeMap<>();
     private final Set<PublicKey> excluded = new TreeSet<>();
@@ -57,6 +59,7 @@ final class ClubCommands {
     ClubCommands(Club club) {
         this.club = club;
         this.treasury = new Treasury(club.run());
+        this.books = new SideBooks(club.run(), club.submissions()::submitUnfollowed);
     }
 
     /** How many decisions were signed, and how many met each objection. */
@@ -95,9 +98,15 @@ final class ClubCommands {
                 case MAKE_ADMIN -> change(role -> role != MemberRole.ADMIN, MemberRole.ADMIN);
                 case MAKE_VALIDATOR_ADMIN ->
                     change(role -> role != MemberRole.VALIDATOR_ADMIN, MemberRole.VALIDATOR_ADMIN);
-                case USE_TREASURY -> useTreasury();
+                case USE_TREASURY -> {
+                    useTreasury();
+                    books.keep(place, approvers(/* isCritical= */ true));
+                }
                 case RENEW_SECRET -> renewSecret();
-                case RENAME -> rename();
+                case RENAME -> {
+                    rename();
+                    books.keep(place, approvers(/* isCritical= */ true));
+                }
                 case READMIT -> readmit();
                 case REPLACE_ADMIN -> replaceAdmin();
                 case REPEAT -> previous.ifPresent(decision -> decide(decision.key(), decision.role()));

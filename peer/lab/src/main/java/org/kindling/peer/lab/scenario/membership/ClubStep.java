@@ -53,11 +53,11 @@ public record ClubStep(Kind kind, int target, int place, boolean isAtOnce) {
         WRITE(7),
         /** A member's program writes records whose nonces start at 1. */
         WRITE_WITH_GAP(1),
-        /** The treasury changes its keys, pays, writes, or is recovered. */
+        /** The treasury changes its keys, pays, writes, or is recovered. Then the books are kept. */
         USE_TREASURY(8),
         /** Gives the network a new secret for trackers. */
         RENEW_SECRET(3),
-        /** An administrator renames any key, and its peer tells where it serves wallets. */
+        /** An administrator renames any key, and its peer tells where it serves wallets. Then the books are kept. */
         RENAME(3),
         /** Upgrades the network, or changes its rest and its quota. */
         CHANGE_RULES(7),

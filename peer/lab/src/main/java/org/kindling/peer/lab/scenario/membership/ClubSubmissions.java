@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
@@ -47,6 +48,7 @@ final class ClubSubmissions implements StepListener {
     private final NetworkSpec spec;
     private final PayloadRules rules;
     private final Map<Hash, Transaction> submitted = new LinkedHashMap<>();
+    private final List<Transaction> unfollowed = new ArrayList<>();
     private final List<Acknowledged> open = new ArrayList<>();
     private final Set<Hash> finalIds = new HashSet<>();
     private final Set<Hash> trulyDropped = new HashSet<>();
@@ -71,6 +73,12 @@ final class ClubSubmissions implements StepListener {
                         spec.id(), spec.rulesId(), sender.publicKey(), nonce, Amount.ZERO, expiry, payload)
                 .sign(sender);
         submitted.put(transaction.id(), transaction);
+        simulation.submit(machine, transaction);
+    }
+
+    /** For a transaction that only the audit judges. It can be the rival of another. */
+    void submitUnfollowed(LabPeer machine, Transaction transaction) {
+        unfollowed.add(transaction);
         simulation.submit(machine, transaction);
     }
 
@@ -111,7 +119,7 @@ final class ClubSubmissions implements StepListener {
             case NONCE_USED ->
                 body.nonce() < ledger.account(transaction.sender()).nonce();
             case CONFLICTING_TRANSACTION ->
-                submitted.values().stream()
+                Stream.concat(submitted.values().stream(), unfollowed.stream())
                         .map(Transaction::body)
                         .anyMatch(other -> other.sender().equals(body.sender())
                                 && other.nonce() == body.nonce()

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
@@ -85,7 +86,18 @@ public final class Bookkeeper {
                 Supplier<List<KeyPair>> otherSigners,
                 long recoveryMillis,
                 SplittableRandom random) {
-            this.treasurer = admins.get(0);
+            this(admins.get(0), admins, members, otherSigners, recoveryMillis, random);
+        }
+
+        /** @param treasurer a member whose account is or becomes the treasury */
+        Staff(
+                KeyPair treasurer,
+                List<KeyPair> admins,
+                List<KeyPair> members,
+                Supplier<List<KeyPair>> otherSigners,
+                long recoveryMillis,
+                SplittableRandom random) {
+            this.treasurer = treasurer;
             this.admins = admins;
             this.members = members;
             this.otherSigners = otherSigners;
@@ -107,8 +119,26 @@ public final class Bookkeeper {
             return new Bookkeeper(this, running);
         }
 
+        /** The keys to which accounts were moved. */
+        public List<KeyPair> successors() {
+            return List.copyOf(successors);
+        }
+
+        List<Recovery.Approval> approvals(Function<KeyPair, Recovery.Approval> sign) {
+            return admins.stream()
+                    .map(sign)
+                    .sorted(Comparator.comparing(Recovery.Approval::operator))
+                    .toList();
+        }
+
+        private KeyPair nextSuccessor() {
+            KeyPair successor = key("successor " + successors.size());
+            successors.add(successor);
+            return successor;
+        }
+
         private KeyPair keyOf(PublicKey key) {
-            return Stream.of(admins, members, successors, otherSigners.get())
+            return Stream.of(List.of(treasurer), admins, members, successors, otherSigners.get())
                     .flatMap(List::stream)
                     .filter(pair -> pair.publicKey().equals(key))
                     .findFirst()
@@ -122,6 +152,11 @@ public final class Bookkeeper {
         this.view = at.view().orElseThrow();
         this.state = view::account;
         this.random = staff.random;
+    }
+
+    static KeyPair key(String name) {
+        return KeyPair.fromSeed(Hash.tagged(Domain.DEV_KEY, name.getBytes(StandardCharsets.UTF_8))
+                .bytes());
     }
 
     /** Any operation but the choice of a stall. */
@@ -144,6 +179,7 @@ public final class Bookkeeper {
                 this::writeOff,
                 this::configure,
                 this::handOver,
+                this::useOtherKey,
                 this::recoverTreasury);
         anyOf(all).run();
     }
@@ -154,6 +190,10 @@ public final class Bookkeeper {
     public void adopt() {
         if (state.treasury().isEmpty()) {
             vote(Payload.Configure.treasury(treasury()));
+            if (!staff.admins.contains(staff.treasurer)) {
+                settle();
+                sendAlone(staff.treasurer, Payload.Configure.treasury(treasury()));
+            }
             settle();
         }
     }
@@ -215,25 +255,35 @@ public final class Bookkeeper {
         }
     }
 
+    /** The second member moves its account to a new key, pays with it, and shares the treasury with the third. */
+    public void useOtherKey() {
+        allowCredit();
+        PublicKey member = staff.members.get(1).publicKey();
+        PublicKey next = staff.nextSuccessor().publicKey();
+        send(member, new PayloadV2.SetKeys(new AccountKeys(Signers.of(next), 0)));
+        settle();
+        send(member, booking(otherThan(member), 1, Purpose.Kind.PAYMENT));
+        Signers shared = new Signers(
+                2, Stream.of(next, staff.members.get(2).publicKey()).sorted().toList());
+        send(treasury(), new PayloadV2.SetKeys(new AccountKeys(shared, staff.recoveryMillis)));
+        settle();
+    }
+
     /** Administrators give the treasury to a new key. */
     public void recoverTreasury() {
+        if (staff.admins.isEmpty()) {
+            return;
+        }
         if (view.keys(Address.of(treasury())).isEmpty()) {
             handOver();
         }
-        KeyPair successor = KeyPair.fromSeed(
-                Hash.tagged(Domain.DEV_KEY, ("successor " + staff.successors.size()).getBytes(StandardCharsets.UTF_8))
-                        .bytes());
-        staff.successors.add(successor);
+        KeyPair successor = staff.nextSuccessor();
         KeyRecovery.Content content = new KeyRecovery.Content(
                 view.network(),
                 treasury(),
                 view.keys(Address.of(treasury())).map(KeyStatus::sequence).orElse(0L),
                 Signers.of(successor.publicKey()));
-        List<Recovery.Approval> approvals = staff.admins.stream()
-                .map(content::sign)
-                .sorted(Comparator.comparing(Recovery.Approval::operator))
-                .toList();
-        sendAlone(staff.treasurer, new PayloadV2.RecoverKeys(new KeyRecovery(content, approvals)));
+        sendAlone(staff.treasurer, new PayloadV2.RecoverKeys(new KeyRecovery(content, staff.approvals(content::sign))));
     }
 
     // ------------------------------------------------------------------ bookings

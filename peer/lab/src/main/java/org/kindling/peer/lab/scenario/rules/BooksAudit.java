@@ -36,6 +36,7 @@ import org.kindling.protocol.membership.MemberRole;
 final class BooksAudit {
     private final Map<PublicKey, MemberRole> roles = new HashMap<>();
     private final Set<PublicKey> removed = new HashSet<>();
+    private final Map<PublicKey, PublicKey> holders = new HashMap<>();
     private final Map<Subject, OptionalLong> settings = new HashMap<>();
     private final Map<Subject, Ballot> ballots = new HashMap<>();
     private final Set<Subject> consenting = new HashSet<>();
@@ -125,8 +126,27 @@ final class BooksAudit {
         return treasury.equals(Optional.of(key));
     }
 
-    boolean isRemoved(PublicKey key) {
-        return removed.contains(key);
+    /** A key has signed alone for an account. */
+    void signs(PublicKey key, PublicKey account) {
+        if (isPerson(account) && !roles.containsKey(key) && !removed.contains(key)) {
+            holders.merge(key, account, (first, next) -> isPerson(first) ? first : next);
+        }
+    }
+
+    private boolean isPerson(PublicKey account) {
+        return roles.containsKey(account) && !isTreasury(account);
+    }
+
+    /** Whether it is a removed member, or another key of one. */
+    boolean isBarred(PublicKey key) {
+        PublicKey holder = holders.get(key);
+        return removed.contains(key)
+                || holder != null && !roles.containsKey(key) && removed.contains(holder) && !isTreasury(holder);
+    }
+
+    private boolean counts(PublicKey key, PublicKey account, Signers signers) {
+        return !isBarred(key)
+                || !removed.contains(key) && isPerson(account) && signers.keys().size() == 1;
     }
 
     private boolean isAdmin(PublicKey key) {
@@ -234,7 +254,7 @@ final class BooksAudit {
 
     /** @param signers the present ones of the account */
     void cosign(PublicKey signer, Signers signers, Payload.Cosign cosign, long now) {
-        expect(!isRemoved(signer), "a removed member signs for an account");
+        expect(counts(signer, cosign.account(), signers), "a removed member signs for an account");
         Optional<Payload.Answer> answer = cosign.answer();
         if (answer.isEmpty()) {
             ask(cosign.account(), (Payload.Ask) cosign.act());
@@ -247,7 +267,7 @@ final class BooksAudit {
                     "a vote for a request that is not open");
             claim.votes.add(signer);
             claim.isAgreed = signers.keys().stream()
-                            .filter(key -> claim.votes.contains(key) && !isRemoved(key))
+                            .filter(key -> claim.votes.contains(key) && counts(key, cosign.account(), signers))
                             .count()
                     >= signers.needed();
             if (claim.isAgreed) {
@@ -316,6 +336,7 @@ final class BooksAudit {
         roles.keySet().forEach(key -> expect(state.creditLimit(key) == limitOf(key), "a member has another limit"));
         removed.forEach(key -> expect(
                 state.member(key).isRemoved() && state.creditLimit(key) == 0, "the state has forgotten a removal"));
+        holders.keySet().forEach(key -> expect(state.isBarred(key, key) == isBarred(key), "a key has another holder"));
         marks.forEach(mark ->
                 expect(state.isBooked(Address.of(mark.account()), mark.once()), "the state has forgotten a mark"));
         claims.forEach((request, claim) -> {

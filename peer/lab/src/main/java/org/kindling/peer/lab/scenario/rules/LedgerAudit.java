@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
+import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
@@ -21,6 +24,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -35,8 +39,9 @@ import org.kindling.protocol.membership.MemberChange;
 
 /**
  * Reads a whole chain as an auditor would, with its own simple books: only the signers of an account use it, nothing
- * expired or above the quota is included, no payment exceeds a limit, and each balance, less the debt, is the sum of
- * its payments. {@link KeysAudit} follows the keys, and {@link BooksAudit} settings and requests.
+ * expired or above the quota is included, no payment exceeds a limit, the state has the names, and each balance, less
+ * the debt, is the sum of its payments. {@link KeysAudit} follows the keys, and {@link BooksAudit}
+ * settings and requests.
  */
 public final class LedgerAudit {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -52,6 +57,7 @@ public final class LedgerAudit {
 
     private final List<String> findings = new ArrayList<>();
     private final BooksAudit books = new BooksAudit(this::find);
+    private final GivenNames names = new GivenNames();
     private NetworkSpec spec;
     private KeysAudit keys;
     private RuleSet rules;
@@ -123,12 +129,24 @@ public final class LedgerAudit {
                     .ifPresent(status -> find("an account has other signers, or a recovery has ended early"));
         }
         books.compare(state);
+        List<Inheritance.Member> listed = StoredNames.all(state);
+        for (PublicKey member : names.keys()) {
+            if (!listed.contains(new Inheritance.Member(
+                    member, names.of(member).orElseThrow().stored()))) {
+                find("the state lacks the name '" + names.shown(member) + "'");
+            }
+        }
         return List.copyOf(findings);
     }
 
     /** The orders that could have been collected by this time. */
     public List<Request> uncollected(long millis) {
         return books.uncollected(millis, address -> balances.getOrDefault(address, 0L));
+    }
+
+    /** Whether this is a removed member, or another key of one. */
+    public boolean isBarred(PublicKey key) {
+        return books.isBarred(key);
     }
 
     /** How many periods and single requests are paid. */
@@ -152,11 +170,18 @@ public final class LedgerAudit {
             }
             checkQuota(transaction);
             book(transaction);
+            if (Feature.NAMES.isIn(rules)) {
+                names.add(transaction);
+            }
         }
     }
 
     private void checkSigners(Transaction transaction) {
         TransactionBody body = transaction.body();
+        if (PayloadKind.of(transaction) == PayloadKind.COSIGN
+                && keys.signersWith(body.sender(), body.sender()).isEmpty()) {
+            find("a replaced key uses a nonce of its former account");
+        }
         if (body.payload().isFree()
                 || Payloads.exclusion(transaction).isPresent() && body.fee().isZero()) {
             return;
@@ -165,9 +190,12 @@ public final class LedgerAudit {
             find("other keys have signed");
         }
         if (books.isTreasury(body.sender())
-                && transaction.approvals().stream().anyMatch(approval -> books.isRemoved(approval.operator()))) {
+                && transaction.approvals().stream().anyMatch(approval -> books.isBarred(approval.operator()))) {
             find("a removed member has signed for the treasury");
         }
+        body.signers()
+                .filter(signers -> signers.keys().size() == 1 && Feature.HOLDERS.isIn(rules))
+                .ifPresent(signers -> books.signs(signers.keys().get(0), body.sender()));
     }
 
     private void checkQuota(Transaction transaction) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.SnapshotFact;
@@ -30,13 +31,16 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.NetworkSecret;
 
 /** Each seed also draws the stall rule, whether the network has members, and the rules at its genesis. */
 public final class RulesAtRandom extends Scenario {
     private static final int STEPS = 32;
+    private static final int BOOKS_EVERY = 5;
     private static final int NEWCOMERS_MAX = 2;
     private static final int TREASURY_UNITS = 100_000;
     private static final int VALIDATORS = 4;
@@ -56,7 +60,7 @@ public final class RulesAtRandom extends Scenario {
         super(
                 "rules-at-random",
                 6,
-                "Peers are updated or join from snapshots, upgrades and rests are approved and withdrawn, keys and secrets change, and payments start and stop, among random faults; no validator contradicts itself, and in the end all have the new rules, rest, make a payment final, and pass an audit.");
+                "Peers are updated or join from snapshots, upgrades and rests are approved and withdrawn, keys and secrets change, books are kept, and payments start and stop, among random faults; no validator contradicts itself, and in the end all have the new rules, rest, make a payment final, and pass an audit.");
         this.stall = stall;
         this.isPrivate = isPrivate;
         this.first = first;
@@ -133,13 +137,16 @@ public final class RulesAtRandom extends Scenario {
         private final SplittableRandom random;
         private final List<KeyPair> approvers;
         private final Treasury treasury;
+        private final SideBooks books;
         private Duration faultsEnd = Duration.ZERO;
+        private int steps;
 
         Steps(ScenarioRun run) {
             this.run = run;
             this.simulation = run.simulation();
             this.random = simulation.random().stream("rules");
             this.treasury = new Treasury(run);
+            this.books = new SideBooks(run, this::submit);
             this.approvers = isPrivate
                     ? run.participants().operators()
                     : simulation.peers().stream()
@@ -177,17 +184,36 @@ public final class RulesAtRandom extends Scenario {
                     }
                 }
             }
+            if (++steps % BOOKS_EVERY == 0) {
+                running().stream()
+                        .skip(steps % run.founders())
+                        .findFirst()
+                        .ifPresent(place -> books.keep(place, isPrivate ? approvers.subList(0, 1) : List.of()));
+            }
             // Often so short that the next fault hits the first block under new rules, or after a rest.
             simulation.run(Slots.of(random.nextDouble() * (random.nextBoolean() ? 2 : 12)));
         }
 
         void fundTreasury() {
-            Payload payment = Payload.Transfer.to(treasury.address(), Amount.of(TREASURY_UNITS));
+            Payload payment =
+                    new Payload.Transfer(Stream.concat(Stream.of(treasury.address()), books.addresses().stream())
+                            .map(account -> new Payment(account, Amount.of(TREASURY_UNITS)))
+                            .toList());
             simulation.runUntil(
                     () -> run.paymentLoad().submit(simulation.peers().get(0), payment),
                     Slots.of(1),
                     Slots.of(SHORT_SLOTS));
             simulation.run(Slots.of(1));
+        }
+
+        /** The payment load counts the nonces of the administrator whose key the first peer pays with. */
+        private void submit(LabPeer place, Transaction transaction) {
+            LabPeer admin = simulation.peers().get(0);
+            if (!transaction.body().sender().equals(approvers.get(0).publicKey())) {
+                simulation.submit(place, transaction);
+            } else if (running().contains(admin)) {
+                run.paymentLoad().submit(admin, transaction.body().payload());
+            }
         }
 
         /** The first peer pays with the key of an administrator. */

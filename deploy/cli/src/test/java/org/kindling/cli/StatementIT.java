@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,14 +29,18 @@ import org.kindling.api.books.StatementQuery;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.Receipt;
+import org.kindling.client.file.LocalFile;
+import org.kindling.client.file.SharedFiles;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.tracker.Patience;
@@ -44,6 +49,8 @@ import org.kindling.tracker.Patience;
 final class StatementIT {
     private static final String CLUB = "--unit EUR --decimals 2 --idle 1h --reward 0 --vote-reward 0";
     private static final String HOSTILE = "=1+1 <script>  ; comment";
+
+    private static final String BILL = "=bus; <script>.pdf";
 
     @TempDir
     private Path directory;
@@ -100,6 +107,13 @@ final class StatementIT {
                     .contains(anna.rows().get(1).id());
             assertThat(anna.rows().get(3).paysSince()).contains("2020-01-01");
             assertThat(anna.rows().get(3).paysUntil()).contains("2020-02-29");
+            assertThat(all.rows())
+                    .extracting(StatementIT::receipts)
+                    .containsExactly(List.of(BILL), List.of(BILL), List.of(), List.of(), List.of("contract.pdf"));
+            assertThat(anna.rows())
+                    .extracting(StatementIT::receipts)
+                    .as("without that of a payment to others, too")
+                    .containsExactly(List.of(), List.of(), List.of(), List.of("contract.pdf"));
             assertThat(treasury.rows()).extracting(Row::balance).containsExactly(6_234L, 11_912L, 10_912L);
             club.play("""
                     me$ statement%1$s
@@ -131,10 +145,14 @@ final class StatementIT {
             club.me().stop();
             assertThat(directory.resolve("day.html"))
                     .content()
-                    .contains("&lt;script&gt;", "<svg", "auditor")
+                    .contains("&lt;script&gt;", "<svg", "auditor", "see contract.pdf [")
                     .doesNotContain("<script", "<b>=");
             audit(club, "verify ~/day.csv.proof ~/%s --fingerprint " + fingerprint);
         }
+    }
+
+    private static List<String> receipts(Row row) {
+        return row.receipts().stream().map(StatementAnswer.Attachment::name).toList();
     }
 
     private void audit(TestNetwork club, String verify) throws IOException {
@@ -192,7 +210,8 @@ final class StatementIT {
             assertThat(hledger("anna", "balance")).contains("\"members:Anna\",\"52.34 EUR\"");
             assertThat(hledger("treasury", "balance"))
                     .contains("\"members\",\"109.12 EUR\"", "\"club:expense:Trips\",\"-69.12 EUR\"");
-            assertThat(hledger("club", "register")).contains("(Trips, =1+1 <script> ； comment)");
+            assertThat(hledger("club", "register"))
+                    .contains("(Trips, =1+1 <script> ； comment, see =bus； <script>.pdf [");
         }
     }
 
@@ -288,23 +307,31 @@ final class StatementIT {
         Wallet ben = wallet(club, "ben");
         client.books().book(treasury, client.address(anna), 5_000, Purpose.of(Purpose.Kind.DEPOSIT, ""));
         settle(client, client.books().configure(treasury, Payload.Configure.of(Setting.CREDIT_LIMIT, 10_000)));
+        Schedule twoMonths = Schedule.every(1, LocalDate.of(2020, 1, 1), LocalDate.of(2020, 2, 1), ZoneOffset.UTC);
+        Request dues = new Request(
+                anna.publicKey(), treasury.address(), Amount.of(500), Purpose.of(Purpose.Kind.DUES, ""), twoMonths, 1);
+        // The proof must bring these along: a receipt from before the day, and one that an administrator has removed.
+        SharedFiles.Added early = attach(client, anna, dues.id(), "contract.pdf", "wrong.jpg");
+        client.files()
+                .remove(
+                        client.fileSigner(treasury),
+                        List.of(early.files().get(1).id()));
         settle(client, client.pay(wallet(club, "cleo"), address(club, "dora"), 700));
         Day day = Day.beginningAfter(Instant.now());
         Patience.until(
                 "the day has begun",
                 () -> System.currentTimeMillis() > day.query().beginMillis() + 500);
 
-        settle(
-                client,
-                client.send(
-                        treasury,
-                        new Payload.Booking(
-                                List.of(
-                                        new Payment(Address.of(anna.publicKey()), Amount.of(1_234)),
-                                        new Payment(Address.of(ben.publicKey()), Amount.of(5_678))),
-                                new Purpose(Purpose.Kind.EXPENSE, "Trips", HOSTILE),
-                                Optional.empty(),
-                                Optional.empty())));
+        Receipt trip = client.send(
+                treasury,
+                new Payload.Booking(
+                        List.of(
+                                new Payment(Address.of(anna.publicKey()), Amount.of(1_234)),
+                                new Payment(Address.of(ben.publicKey()), Amount.of(5_678))),
+                        new Purpose(Purpose.Kind.EXPENSE, "Trips", HOSTILE),
+                        Optional.empty(),
+                        Optional.empty()));
+        attach(client, treasury, trip.id(), BILL);
         Receipt mistake = client.pay(anna, client.address(ben), 9_000);
         settle(client, mistake);
         Movement paid = new Movement(
@@ -314,12 +341,20 @@ final class StatementIT {
                 Purpose.NONE,
                 Optional.empty());
         settle(client, client.send(ben, Payload.Booking.payingBack(mistake.id(), paid)));
-        Schedule twoMonths = Schedule.every(1, LocalDate.of(2020, 1, 1), LocalDate.of(2020, 2, 1), ZoneOffset.UTC);
-        client.books().order(anna, client.address(treasury), 500, Purpose.of(Purpose.Kind.DUES, ""), twoMonths);
+        client.send(anna, new Payload.Answer(dues, Payload.Answer.Action.ACCEPT));
         Patience.until(
                 "the dues are collected and final",
                 () -> client.books().statement(day.query()).rows().stream().anyMatch(row -> row.kind() == Kind.DUES));
         return day;
+    }
+
+    private SharedFiles.Added attach(KindlingClient client, Wallet owner, Hash id, String... names) throws IOException {
+        Path scan = Files.writeString(directory.resolve("scan"), "a receipt");
+        return client.files()
+                .attach(
+                        client.fileSigner(owner),
+                        Stream.of(names).map(name -> new LocalFile(scan, name)).toList(),
+                        id);
     }
 
     private static void settle(KindlingClient client, Receipt receipt) throws IOException {

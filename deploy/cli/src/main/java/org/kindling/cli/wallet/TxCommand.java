@@ -149,6 +149,17 @@ public final class TxCommand implements Runnable {
     private void print(PayloadSummary payload, boolean isOfTreasury) {
         if (payload instanceof PayloadSummary.Inscription stored) {
             printer.line("  record   " + stored.recordHex().length() / 2 + " bytes");
+            stored.fileRecord().ifPresent(record -> {
+                printer.line("  files    " + Printable.line(record.act()) + " " + record.count()
+                        + record.attachedTo()
+                                .map(id -> ", attached to " + id.hex())
+                                .orElse(""));
+                record.files()
+                        .forEach(file -> printer.line("  file     " + file.id().hex()
+                                + file.name()
+                                        .map(name -> " " + Printable.line(name))
+                                        .orElse("")));
+            });
         } else if (payload instanceof PayloadSummary.Stake stake) {
             printer.line("  staked   " + stake.staked() + ", validator "
                     + stake.validator().hex());

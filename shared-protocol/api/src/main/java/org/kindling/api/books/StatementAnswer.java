@@ -84,6 +84,8 @@ public record StatementAnswer(
      * @param paysSince the first day of the periods that it pays of a standing order
      * @param paysUntil their last day
      * @param corrects the transaction that it pays back
+     * @param request the request or order that it pays
+     * @param receipts the oldest ten files that are attached to that request or to the transaction
      */
     public record Row(
             Instant time,
@@ -100,7 +102,17 @@ public record StatementAnswer(
             Optional<String> reference,
             Optional<String> paysSince,
             Optional<String> paysUntil,
-            Optional<Hash> corrects) {}
+            Optional<Hash> corrects,
+            Optional<Hash> request,
+            List<Attachment> receipts) {}
+
+    /**
+     * A receipt.
+     *
+     * @param id of the file
+     * @param name without its folders, and shortened
+     */
+    public record Attachment(Hash id, String name, Hash sha256) {}
 
     /** The number, the amounts and the changes of the rows of one kind and category. */
     public record Sum(Kind kind, Optional<String> category, int rows, long amount, long change) {}

@@ -2,6 +2,7 @@ package org.kindling.api.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.file.FileRecordSummary;
 import org.kindling.api.member.JoinSummary;
 import org.kindling.api.member.RoleChange;
 import org.kindling.protocol.crypto.Hash;
@@ -19,8 +20,15 @@ public sealed interface PayloadSummary {
      * Stores data.
      *
      * @param payment if the data is a reference: the payment it belongs to
+     * @param fileRecord if the data is a record of files
      */
-    record Inscription(Optional<Hash> payment, String recordHex) implements PayloadSummary {}
+    record Inscription(Optional<Hash> payment, String recordHex, Optional<FileRecordSummary> fileRecord)
+            implements PayloadSummary {
+
+        public Inscription(Optional<Hash> payment, String recordHex) {
+            this(payment, recordHex, Optional.empty());
+        }
+    }
 
     /** Stores the hash of a document. */
     record Notarisation(Hash notarised) implements PayloadSummary {}

@@ -18,7 +18,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.proof.Inclusion;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofRefused;
@@ -98,8 +97,7 @@ record ProvenFilePeer(VerifiedClient client, PublicPeers peers) implements FileP
     private Map<Hash, Recorded> filesIn(Inclusion proven) {
         Map<Hash, Recorded> files = new HashMap<>();
         PublicKey sender = proven.body().sender();
-        if (proven.body().payload() instanceof Payload.Inscription inscription
-                && FileRecord.decode(inscription.content()).orElse(null) instanceof FileRecord.Add add) {
+        if (FileRecord.in(proven.body()).orElse(null) instanceof FileRecord.Add add) {
             String owner = Address.of(sender).text(client.charter().rules().addressPrefix());
             for (FileEntry entry : add.files()) {
                 files.put(

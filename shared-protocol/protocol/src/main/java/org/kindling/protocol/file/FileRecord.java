@@ -15,6 +15,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 
 /** An inscription that adds files or changes their state. To the rules of the ledger it is bytes like all others. */
 public sealed interface FileRecord {
@@ -115,7 +116,11 @@ public sealed interface FileRecord {
 
     /** The record that this transaction stores; empty if it stores something else. */
     static Optional<FileRecord> in(Transaction transaction) {
-        return transaction.body().payload() instanceof Payload.Inscription inscription
+        return in(transaction.body());
+    }
+
+    static Optional<FileRecord> in(TransactionBody body) {
+        return body.payload() instanceof Payload.Inscription inscription
                 ? decode(inscription.content())
                 : Optional.empty();
     }

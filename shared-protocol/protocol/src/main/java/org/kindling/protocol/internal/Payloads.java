@@ -77,9 +77,11 @@ public final class Payloads {
 
     /** What administrators decide about a member with a transaction. */
     public static Optional<MemberChange> decision(Transaction transaction) {
-        return transaction.body().payload() instanceof Payload.ChangeMember change
-                ? Optional.of(change.change())
-                : Optional.empty();
+        return decision(transaction.body().payload());
+    }
+
+    public static Optional<MemberChange> decision(Payload payload) {
+        return payload instanceof Payload.ChangeMember change ? Optional.of(change.change()) : Optional.empty();
     }
 
     /** The statement with which a transaction excludes validators. */

@@ -19,8 +19,9 @@ import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MemberRole;
 
 /** The files of a chain. The state knows nothing of them, so they follow from its transactions, oldest first. */
@@ -49,23 +50,20 @@ public final class FileRegister {
 
     /** Adds the next block; those without a record of files and without a change of members may be left out. */
     public void add(Block block) {
-        for (Transaction transaction : block.transactions()) {
-            PublicKey sender = transaction.body().sender();
-            Payloads.credential(transaction.body().payload())
-                    .ifPresent(used ->
-                            assign(sender, Optional.of(used.grant().content().role())));
-            Payloads.decision(transaction)
-                    .ifPresent(change ->
-                            assign(change.content().member(), change.content().role()));
-            FileRecord.in(transaction)
-                    .ifPresent(record -> apply(
-                            record,
-                            new Act(
-                                    sender,
-                                    transaction.id(),
-                                    block.height(),
-                                    block.header().timeMillis())));
-        }
+        block.transactions().forEach(transaction -> add(transaction.body(), block.header()));
+    }
+
+    /** Adds the next transaction, of the block with this header. */
+    public void add(TransactionBody body, BlockHeader header) {
+        Payloads.credential(body.payload())
+                .ifPresent(used ->
+                        assign(body.sender(), Optional.of(used.grant().content().role())));
+        Payloads.decision(body.payload())
+                .ifPresent(change ->
+                        assign(change.content().member(), change.content().role()));
+        FileRecord.in(body)
+                .ifPresent(record ->
+                        apply(record, new Act(body.sender(), body.id(), header.height(), header.timeMillis())));
     }
 
     /** Oldest first; the same object until a block changes a file. */

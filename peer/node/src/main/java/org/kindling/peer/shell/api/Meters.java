@@ -12,9 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
+import org.kindling.api.file.FilesSummary;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.answer.FileAnswers;
 
 /**
  * The meters behind {@link Metrics}: a counter of facts by verb, and gauges of the peer's state.
@@ -44,6 +46,20 @@ final class Meters {
             gauge("kindling.discovery.cut.peers", "peers whose loss alone would split the network");
     private final AtomicLong mempool = gauge("kindling.mempool.transactions", "pending transactions");
     private final AtomicLong known = gauge("kindling.discovery.known", "peers in the address book");
+    private final AtomicLong files = gauge("kindling.files", "files of the ledger that are not removed");
+    private final AtomicLong scarceFiles = gauge("kindling.files.scarce", "files with too few copies");
+    private final AtomicLong fileBytes = gauge("kindling.files.used.bytes", "what files take of the quota");
+    private final AtomicLong fileQuota = gauge("kindling.files.quota.bytes", "what files may take");
+    private final AtomicLong filesFine =
+            gauge("kindling.files.fine", "1 while files find room and the disk takes them, else 0");
+    private final AtomicLong filesSent = counter("kindling.files.sent.bytes", "contents sent to other peers");
+    private final AtomicLong filesReceived =
+            counter("kindling.files.received.bytes", "contents received from other peers");
+    private final AtomicLong auditsPassed =
+            counter("kindling.files.audits.passed", "audits that linked peers have passed");
+    private final AtomicLong auditsFailed =
+            counter("kindling.files.audits.failed", "audits that linked peers have failed");
+    private final AtomicLong filesDamaged = counter("kindling.files.damaged", "stored files found damaged or missing");
     private final Set<String> registeredVerbs = ConcurrentHashMap.newKeySet();
     private final AtomicLong calls = new AtomicLong();
     private final AtomicLong needed = new AtomicLong();
@@ -94,6 +110,12 @@ final class Meters {
         return value;
     }
 
+    private AtomicLong counter(String name, String description) {
+        AtomicLong value = new AtomicLong();
+        counter(name, value, AtomicLong::get, description);
+        return value;
+    }
+
     private <T> void counter(String name, T of, ToDoubleFunction<T> count, String description) {
         FunctionCounter.builder(name, of, count).description(description).register(registry);
     }
@@ -141,6 +163,20 @@ final class Meters {
         known.set(neighbourhood.known());
         calls.set(neighbourhood.trackerCalls());
         needed.set(neighbourhood.trackerCallsNeeded());
+        view.files().map(FileAnswers::summary).ifPresent(this::measureFiles);
         return true;
+    }
+
+    private void measureFiles(FilesSummary summary) {
+        files.set(summary.count());
+        scarceFiles.set(summary.tooFew());
+        fileBytes.set(summary.usedBytes());
+        fileQuota.set(summary.quotaBytes());
+        filesFine.set(summary.problem().isEmpty() ? 1 : 0);
+        filesSent.set(summary.activity().sentBytes());
+        filesReceived.set(summary.activity().receivedBytes());
+        auditsPassed.set(summary.activity().auditsPassed());
+        auditsFailed.set(summary.activity().auditsFailed());
+        filesDamaged.set(summary.activity().damaged());
     }
 }

@@ -118,7 +118,7 @@ public final class AuditReader {
         Optional<BlockHeader> start =
                 type == AuditWriter.START ? Optional.of(LedgerReader.header(next(type))) : Optional.empty();
         for (Inclusion naming : given) {
-            keeper.names().add(naming.body());
+            keeper.addEarlier(naming);
             namings.add(EntryKind.mark(naming.body().id()));
         }
         chain(charter.rules(), keeper, start, last);
@@ -141,7 +141,7 @@ public final class AuditReader {
                 state.supply() > 0);
     }
 
-    /** Reads the paths of accounts, and returns the transactions that gave names, oldest first. */
+    /** Reads the paths of accounts, and returns the earlier transactions about names and receipts, oldest first. */
     private List<Inclusion> paths(BlockHeader last) throws IOException, MalformedException, ProofRefused {
         Map<Hash, Inclusion> given = new HashMap<>();
         while (type == AuditWriter.PROOF) {
@@ -152,7 +152,10 @@ public final class AuditReader {
                         path.verify(last.stateRoot()).orElseThrow(() -> new ProofRefused(Reason.FORGED)));
             }
             for (Inclusion naming : more.transactions()) {
-                require(naming.isBelow(last) && Bookkeeper.givesNames(naming.body()), Reason.FORGED);
+                require(
+                        naming.isBelow(last)
+                                && (Bookkeeper.givesNames(naming.body()) || ReceiptLog.concerns(naming.body())),
+                        Reason.FORGED);
                 given.put(naming.body().id(), naming);
             }
             Check.argument(proven.size() <= PATHS_MAX, "it has more than %s accounts", AuditWriter.ACCOUNTS_MAX);

@@ -117,7 +117,7 @@ public final class AuditWriter {
         }
     }
 
-    /** A transaction before the period that gave a name; oldest first. */
+    /** A transaction before the period that gave a name, or decides a receipt; oldest first. */
     public void naming(BlockHeader last, Inclusion naming) {
         more(last, List.of(), List.of(naming));
     }

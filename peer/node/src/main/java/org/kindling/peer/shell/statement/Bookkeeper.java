@@ -2,12 +2,16 @@ package org.kindling.peer.shell.statement;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.StatementAnswer.Kind;
 import org.kindling.peer.core.chain.state.GivenNames;
@@ -26,9 +30,11 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.proof.Inclusion;
 
 /**
  * Turns blocks, oldest first, into postings and names. Blocks without transactions and rewards may be left out.
@@ -50,6 +56,7 @@ public final class Bookkeeper {
     private final Map<Address, Long> balances = new HashMap<>();
     private final GivenNames names = new GivenNames();
     private final List<ChainPosition> namings = new ArrayList<>();
+    private final ReceiptLog receipts = new ReceiptLog();
     private long renewalMillis = Long.MIN_VALUE;
 
     /** The position of the latest reward of each account. */
@@ -82,6 +89,7 @@ public final class Bookkeeper {
         int index = 0;
         for (Transaction transaction : block.transactions()) {
             add(transaction, header);
+            receipts.add(new ReceiptLog.Entry(transaction.body(), header, index));
             if (givesNames(transaction.body())) {
                 namings.add(new ChainPosition(header.height(), index));
             } else if (PayloadKind.of(transaction) == PayloadKind.RENEW_SECRET) {
@@ -117,13 +125,15 @@ public final class Bookkeeper {
             return;
         }
         Parts parts = new Parts(transaction, header.timeMillis(), postings.size());
-        for (Movement movement : Movement.of(body)) {
+        List<Movement> movements = Movement.of(body);
+        int recipients = (int) movements.stream().map(Movement::to).distinct().count();
+        for (Movement movement : movements) {
             parts.post(
                     Kind.valueOf(movement.purpose().kind().name()),
                     movement.from(),
                     movement.to(),
                     movement.amount(),
-                    note(body.payload(), movement.purpose()));
+                    note(body, movement.purpose(), recipients));
         }
         if (Payloads.isTransfer(transaction)
                 && PaymentReference.within(transaction).isEmpty()) {
@@ -174,7 +184,8 @@ public final class Bookkeeper {
         }
     }
 
-    private static Posting.Note note(Payload payload, Purpose purpose) {
+    private static Posting.Note note(TransactionBody body, Purpose purpose, int recipients) {
+        Payload payload = body.payload();
         List<LocalDate> pays = List.of();
         if (payload instanceof Payload.Collect collect
                 && collect.order().schedule().isRecurring()) {
@@ -183,7 +194,13 @@ public final class Bookkeeper {
                     schedule.day(collect.first()),
                     schedule.day(collect.first() + collect.periods()).minusDays(1));
         }
-        return new Posting.Note(purpose.category(), purpose.reference(), pays, corrected(payload));
+        return new Posting.Note(
+                purpose.category(),
+                purpose.reference(),
+                pays,
+                corrected(payload),
+                Payloads.requests(body).stream().findFirst().map(Request::id),
+                recipients);
     }
 
     /** With several signers, a correction is a request that is collected or paid. */
@@ -221,7 +238,7 @@ public final class Bookkeeper {
                 now, header.id(), part, Kind.REWARD, Optional.empty(), Optional.of(account), units, Posting.Note.NONE));
     }
 
-    /** The names so far. Those from before the first block are added here. */
+    /** The names so far. */
     public GivenNames names() {
         return names;
     }
@@ -232,9 +249,22 @@ public final class Bookkeeper {
         return !given.keys().isEmpty();
     }
 
-    /** Where the transactions are that gave names, oldest first. */
-    public List<ChainPosition> namings() {
-        return List.copyOf(namings);
+    /** Adds a transaction from before the first block; oldest first. */
+    void addEarlier(Inclusion proven) {
+        names.add(proven.body());
+        receipts.add(new ReceiptLog.Entry(proven.body(), proven.header(), proven.index()));
+    }
+
+    /** Where the transactions are that gave names, or decide the receipts of rows from this time on; oldest first. */
+    public List<ChainPosition> context(long beginMillis) {
+        Set<Hash> subjects = postings.stream()
+                .filter(posting -> posting.timeMillis() >= beginMillis)
+                .flatMap(Posting::subjects)
+                .collect(Collectors.toSet());
+        return Stream.concat(namings.stream(), receipts.positions(subjects).stream())
+                .distinct()
+                .sorted(Comparator.comparing(ChainPosition::height).thenComparingInt(ChainPosition::index))
+                .toList();
     }
 
     /** The time of the last transaction that contains a secret of the network; the least number if there is none. */
@@ -257,6 +287,6 @@ public final class Bookkeeper {
     public Daybook daybook(Map<Address, Long> closing, Optional<Address> treasury, long timeMillis) {
         Map<Address, String> shown = new HashMap<>();
         names.keys().forEach(key -> shown.put(Address.of(key), names.shown(key)));
-        return new Daybook(spec, treasury, shown, closing, List.copyOf(postings), timeMillis);
+        return new Daybook(spec, treasury, shown, closing, List.copyOf(postings), receipts.entries(), timeMillis);
     }
 }

@@ -20,7 +20,10 @@ import org.kindling.api.books.StatementAnswer.Party;
 import org.kindling.api.books.StatementAnswer.Row;
 import org.kindling.api.books.StatementAnswer.Scope;
 import org.kindling.api.books.StatementQuery;
+import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Printable;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 
@@ -34,11 +37,17 @@ public final class Daybook {
     /** The most rows of a statement. */
     public static final int ROWS_MAX = 20_000;
 
+    /** The most receipts that a row names. */
+    private static final int RECEIPTS_MAX = 10;
+
+    private static final int RECEIPT_NAME_MAX = 80;
+
     private final NetworkSpec spec;
     private final Optional<Address> treasury;
     private final Map<Address, String> names;
     private final Map<Address, Long> balances;
     private final List<Posting> postings;
+    private final List<ReceiptLog.Entry> records;
     private final long timeMillis;
 
     Daybook(
@@ -47,12 +56,14 @@ public final class Daybook {
             Map<Address, String> names,
             Map<Address, Long> balances,
             List<Posting> postings,
+            List<ReceiptLog.Entry> records,
             long timeMillis) {
         this.spec = spec;
         this.treasury = treasury;
         this.names = names;
         this.balances = balances;
         this.postings = postings;
+        this.records = records;
         this.timeMillis = timeMillis;
     }
 
@@ -87,11 +98,14 @@ public final class Daybook {
                     "the statement has more than " + ROWS_MAX + " rows; choose a shorter period, or one account");
         }
         long opening = before.values().stream().reduce(0L, Math::addExact);
+        Map<Hash, List<ListedFile>> attached = ReceiptLog.receipts(spec, records, asOfMillis);
+        Optional<Address> reader = account.filter(any -> scope == Scope.ACCOUNT);
         List<Row> rows = new ArrayList<>();
         long balance = opening;
         for (Posting posting : listed) {
             balance += posting.change(isCounted);
-            rows.add(row(posting, query.zone(), posting.change(isCounted), balance));
+            rows.add(row(
+                    posting, query.zone(), posting.change(isCounted), balance, receipts(posting, attached, reader)));
         }
         return new StatementAnswer(
                 spec.name(),
@@ -143,7 +157,29 @@ public final class Daybook {
         return LocalDate.ofInstant(Instant.ofEpochMilli(posting.timeMillis()), zone);
     }
 
-    private Row row(Posting posting, ZoneId zone, long change, long balance) {
+    /** Rationale for the reader: the receipt of a payment to several accounts tells one of them about the others. */
+    private static List<StatementAnswer.Attachment> receipts(
+            Posting posting, Map<Hash, List<ListedFile>> attached, Optional<Address> reader) {
+        boolean showsAll = reader.isEmpty()
+                || reader.equals(posting.from())
+                || posting.note().recipients() == 1;
+        return posting.subjects()
+                .flatMap(id -> attached.getOrDefault(id, List.of()).stream().limit(RECEIPTS_MAX))
+                .filter(file -> showsAll || reader.equals(Optional.of(Address.of(file.owner()))))
+                .limit(RECEIPTS_MAX)
+                .map(file -> new StatementAnswer.Attachment(
+                        file.id(),
+                        Printable.of(
+                                file.entry()
+                                        .name()
+                                        .substring(file.entry().name().lastIndexOf('/') + 1),
+                                RECEIPT_NAME_MAX),
+                        file.entry().sha256()))
+                .toList();
+    }
+
+    private Row row(
+            Posting posting, ZoneId zone, long change, long balance, List<StatementAnswer.Attachment> receipts) {
         Posting.Note note = posting.note();
         return new Row(
                 Instant.ofEpochMilli(posting.timeMillis()),
@@ -160,7 +196,9 @@ public final class Daybook {
                 stated(note.reference()),
                 note.pays().stream().findFirst().map(LocalDate::toString),
                 note.pays().stream().skip(1).findFirst().map(LocalDate::toString),
-                note.corrects());
+                note.corrects(),
+                note.request(),
+                receipts);
     }
 
     private static List<StatementAnswer.Sum> sums(List<Row> rows) {

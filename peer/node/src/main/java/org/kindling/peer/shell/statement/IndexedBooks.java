@@ -54,6 +54,7 @@ public final class IndexedBooks {
         followed.clear();
         agenda.clear();
         follow(EntryKind.REGISTRY.at());
+        follow(HistoryLines.FILES);
         spec.allocations().forEach(first -> follow(first.owner()));
         spec.membership().admins().forEach(key -> follow(Address.of(key)));
         spec.voting().founders().forEach(founder -> follow(Address.of(founder.validator())));

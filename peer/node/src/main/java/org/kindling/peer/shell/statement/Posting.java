@@ -26,9 +26,19 @@ record Posting(
         Optional<Address> to,
         long amount,
         Note note) {
-    /** @param pays the first and the last day of the periods that are collected; empty for anything else */
-    record Note(String category, String reference, List<LocalDate> pays, Optional<Hash> corrects) {
-        static final Note NONE = new Note("", "", List.of(), Optional.empty());
+    /**
+     * @param pays the first and the last day of the periods that are collected; empty for anything else
+     * @param request the one that it pays
+     * @param recipients of all payments of its transaction; 0 for a fee, a stake and a reward
+     */
+    record Note(
+            String category,
+            String reference,
+            List<LocalDate> pays,
+            Optional<Hash> corrects,
+            Optional<Hash> request,
+            int recipients) {
+        static final Note NONE = new Note("", "", List.of(), Optional.empty(), Optional.empty(), 0);
     }
 
     /** What it does to the sum of the balances of these accounts. */
@@ -41,12 +51,24 @@ record Posting(
         return Stream.concat(from.stream(), to.stream());
     }
 
+    /** The ids to which its receipts are attached. */
+    Stream<Hash> subjects() {
+        return note.recipients() == 0 ? Stream.empty() : Stream.concat(note.request().stream(), Stream.of(id));
+    }
+
     Posting plus(long more) {
         return new Posting(timeMillis, id, part, kind, from, to, Math.addExact(amount, more), note);
     }
 
     Posting withReference(String text) {
         return new Posting(
-                timeMillis, id, part, kind, from, to, amount, new Note("", text, List.of(), Optional.empty()));
+                timeMillis,
+                id,
+                part,
+                kind,
+                from,
+                to,
+                amount,
+                new Note("", text, List.of(), Optional.empty(), Optional.empty(), note.recipients()));
     }
 }

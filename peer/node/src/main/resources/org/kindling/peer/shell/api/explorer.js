@@ -49,7 +49,7 @@
   async function showTransaction(id) {
     await loadWords();
     const found = await get('/v1/txs/' + id);
-    const optional = [['Reason', found.reason], ['Record', found.recordHex && !found.payment ? preview(found.recordHex) : undefined], ['Reference', found.reference], ['Nonce', found.nonce], ['Fee', found.fee && money(found.fee)], ['SHA-256 of the file', found.notarised], found.expiresAt ? ['Valid until', found.expiresAt] : ['Valid until block', found.expiry]];
+    const optional = [['Reason', found.reason], ['Record', found.recordHex && !found.payment && !found.fileRecord ? preview(found.recordHex) : undefined], ['Reference', found.reference], ['Nonce', found.nonce], ['Fee', found.fee && money(found.fee)], ['SHA-256 of the file', found.notarised], found.expiresAt ? ['Valid until', found.expiresAt] : ['Valid until block', found.expiry]];
     return {
       title: 'Transaction ' + short(id), steps: found.status === 'dropped' ? [] : progress(found, 'In a block'), isSettled: found.status === 'final',
       facts: [['Status', plain(assuranceOf(found))], ['Id', full(id)], ...found.block ? [['Block', full(found.height, '#block/' + found.block)]] : [],

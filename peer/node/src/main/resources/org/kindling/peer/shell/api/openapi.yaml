@@ -685,6 +685,19 @@ components:
         tooFew: {type: boolean}
         refusal: {$ref: "#/components/schemas/FileObstacle"}
       additionalProperties: false
+    FileRecord:
+      type: object
+      description: "of a record of files: what it asks for. A change has no effect on a file that the sender may not change"
+      required: [act, count, files]
+      properties:
+        act: {type: string, enum: [add, remove, restore, erase]}
+        count: {type: integer, minimum: 1}
+        attachedTo: {$ref: "#/components/schemas/Hash"}
+        files:
+          type: array
+          description: "the first ten; with their names if they are added"
+          items: {type: object, required: [id], properties: {id: {$ref: "#/components/schemas/Hash"}, name: {type: string}}, additionalProperties: false}
+      additionalProperties: false
     FileObstacle:
       type: object
       description: "why a peer does not store a file"
@@ -763,7 +776,7 @@ components:
           type: array
           items:
             type: object
-            required: [time, date, id, part, kind, amount, change, balance]
+            required: [time, date, id, part, kind, amount, change, balance, receipts]
             properties:
               time: {type: string, format: date-time}
               date: {type: string, format: date}
@@ -780,6 +793,11 @@ components:
               paysSince: {type: string, format: date, description: "the first day of the collected periods"}
               paysUntil: {type: string, format: date}
               corrects: {$ref: "#/components/schemas/Hash"}
+              request: {$ref: "#/components/schemas/Hash"}
+              receipts:
+                type: array
+                description: "the oldest ten files that are attached to the request or to the transaction"
+                items: {type: object, required: [id, name, sha256], properties: {id: {$ref: "#/components/schemas/Hash"}, name: {type: string, description: "without its folders, and shortened"}, sha256: {$ref: "#/components/schemas/Hash"}}, additionalProperties: false}
             additionalProperties: false
         sums:
           type: array
@@ -1565,6 +1583,7 @@ components:
             properties: {to: {type: string}, amount: {$ref: "#/components/schemas/Amount"}}
             additionalProperties: false
         recordHex: {type: string, pattern: "^([0-9a-f]{2})*$", description: "of a record of data"}
+        fileRecord: {$ref: "#/components/schemas/FileRecord"}
         reference: {type: string, maxLength: 140, description: "of a payment: what it is for, as its sender says. In lists of transactions only if both are pending. Also of the transaction that stores it"}
         payment: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a transaction that stores a reference: the payment it belongs to"}
         notarised: {$ref: "#/components/schemas/Hash"}
@@ -1742,6 +1761,7 @@ components:
             properties: {to: {type: string}, amount: {$ref: "#/components/schemas/Amount"}}
             additionalProperties: false
         recordHex: {type: string, pattern: "^([0-9a-f]{2})*$", description: "of a record of data"}
+        fileRecord: {$ref: "#/components/schemas/FileRecord"}
         reference: {type: string, maxLength: 140, description: "of a payment: what it is for, as its sender says. In lists of transactions only if both are pending. Also of the transaction that stores it"}
         payment: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a transaction that stores a reference: the payment it belongs to"}
         notarised: {$ref: "#/components/schemas/Hash"}

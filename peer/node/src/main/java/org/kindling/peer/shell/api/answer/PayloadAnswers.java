@@ -2,10 +2,12 @@ package org.kindling.peer.shell.api.answer;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.file.FileRecordSummary;
 import org.kindling.api.ledger.KeysSummary;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
@@ -37,7 +39,10 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
     public PayloadSummary inscription(Payload.Inscription payload) {
         return new PayloadSummary.Inscription(
                 PaymentReference.in(transaction).map(PaymentReference::payment),
-                payload.content().hex());
+                payload.content().hex(),
+                FileRecord.in(transaction)
+                        .map(record ->
+                                FileRecordSummary.of(record, transaction.body().sender())));
     }
 
     @Override

@@ -72,8 +72,8 @@ final class AuditRoute {
         AuditWriter file = new AuditWriter(peer.spec());
         Promise<Void> sent = Promise.promise();
         books.lastFinal()
-                .compose(last -> needs(last, also))
-                .compose(needs -> plan(needs, also, 1))
+                .compose(last -> needs(last, beginMillis, also))
+                .compose(needs -> plan(needs, beginMillis, also, 1))
                 .map(plan -> {
                     if (plan.needs().renewalMillis() >= beginMillis && !mayShowSecret) {
                         throw ApiError.CONTAINS_SECRET.rejection();
@@ -93,24 +93,26 @@ final class AuditRoute {
         });
     }
 
-    private Future<Needs> needs(BlockHeader last, List<Address> also) {
+    private Future<Needs> needs(BlockHeader last, long beginMillis, List<Address> also) {
         return books.upTo(last, (keeper, reached) -> {
             Set<Address> accounts = new HashSet<>(keeper.balances().keySet());
             accounts.addAll(also);
             return new Needs(
-                    AuditWriter.addresses(accounts, keeper.names().keys()), keeper.namings(), keeper.renewalMillis());
+                    AuditWriter.addresses(accounts, keeper.names().keys()),
+                    keeper.context(beginMillis),
+                    keeper.renewalMillis());
         });
     }
 
     /** Another block may have become final meanwhile, with further accounts. */
-    private Future<Plan> plan(Needs known, List<Address> also, int attempt) {
+    private Future<Plan> plan(Needs known, long beginMillis, List<Address> also, int attempt) {
         return peer.ask(view -> view.prove(known.addresses()).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
-                .compose(state -> needs(state.header(), also).compose(needs -> {
+                .compose(state -> needs(state.header(), beginMillis, also).compose(needs -> {
                     if (needs.addresses().equals(known.addresses())) {
                         return Future.succeededFuture(new Plan(state, needs));
                     }
                     return attempt < ATTEMPTS_MAX
-                            ? plan(needs, also, attempt + 1)
+                            ? plan(needs, beginMillis, also, attempt + 1)
                             : Future.failedFuture(ApiError.NO_FINAL_STATE.rejection());
                 }));
     }

@@ -27,11 +27,12 @@ public final class StatementCsv {
             "corrects",
             "id",
             "from_address",
-            "to_address");
+            "to_address",
+            "receipts");
 
     private StatementCsv() {}
 
-    /** All rows have the same number of cells. */
+    /** All rows have the same number of cells; the last column exists only if a row has a receipt. */
     public static List<List<String>> rows(StatementAnswer statement, boolean hasDecimalComma) {
         LongFunction<String> number = units -> statement.unit().number(units).replace('.', hasDecimalComma ? ',' : '.');
         String opening = number.apply(statement.opening());
@@ -56,7 +57,8 @@ public final class StatementCsv {
                     row.corrects().map(Hash::hex).orElse(""),
                     StatementWords.rowId(row),
                     row.from().map(Party::address).orElse(""),
-                    row.to().map(Party::address).orElse("")));
+                    row.to().map(Party::address).orElse(""),
+                    StatementWords.receipts(row)));
         }
         rows.add(List.of(
                 statement.until(), "", "closing", "", "", "", meaning, "", "", number.apply(statement.closing())));
@@ -69,9 +71,11 @@ public final class StatementCsv {
         rows.add(List.of());
         rows.add(List.of(StatementWords.title(statement), statement.symbol()));
         rows.add(List.of(StatementWords.subject(statement)));
+        int columns = COLUMNS.size()
+                - (statement.rows().stream().allMatch(row -> row.receipts().isEmpty()) ? 1 : 0);
         return rows.stream()
                 .map(row -> Stream.concat(row.stream(), Stream.generate(() -> ""))
-                        .limit(COLUMNS.size())
+                        .limit(columns)
                         .toList())
                 .toList();
     }

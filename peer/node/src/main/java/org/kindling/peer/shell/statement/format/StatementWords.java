@@ -98,7 +98,7 @@ public final class StatementWords {
                 + (note(row).isEmpty() ? "" : " (" + note(row) + ")");
     }
 
-    /** The category, the reference, the periods that it pays, and what it pays back. */
+    /** The category, the reference, the periods that it pays, what it pays back, and the receipts. */
     private static String note(Row row) {
         return Stream.of(
                         row.category(),
@@ -106,8 +106,18 @@ public final class StatementWords {
                         row.paysSince()
                                 .map(first -> "for " + first + " to "
                                         + row.paysUntil().orElse(first)),
-                        row.corrects().map(mistake -> "pays back " + mistake.shortHex()))
+                        row.corrects().map(mistake -> "pays back " + mistake.shortHex()),
+                        Optional.of(receipts(row))
+                                .filter(names -> !names.isEmpty())
+                                .map(names -> "see " + names))
                 .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Each with the beginning of its id. */
+    static String receipts(Row row) {
+        return row.receipts().stream()
+                .map(file -> file.name() + " [" + file.id().shortHex() + "]")
                 .collect(Collectors.joining(", "));
     }
 

@@ -1,0 +1,89 @@
+package org.kindling.peer.shell.statement;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.kindling.peer.boundary.file.ListedFile;
+import org.kindling.peer.core.file.FileRegister;
+import org.kindling.peer.shell.disk.ChainPosition;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.TransactionBody;
+
+/** The transactions that decide which receipts exist: records of files, and changes of roles, which permit removals. */
+final class ReceiptLog {
+
+    /** Later ones are ignored. Rationale: files must not make statements impossible. */
+    private static final long BYTES_MAX = 32L << 20;
+
+    /** What an entry takes besides its record. */
+    private static final int ENTRY_BYTES = 1_024;
+
+    private final List<Entry> entries = new ArrayList<>();
+    private long bytes;
+
+    /** @param index of the transaction in its block */
+    record Entry(TransactionBody body, BlockHeader header, int index) {}
+
+    static boolean concerns(TransactionBody body) {
+        return Payloads.credential(body.payload()).isPresent()
+                || Payloads.decision(body.payload()).isPresent()
+                || FileRecord.in(body)
+                        .filter(record -> !(record instanceof FileRecord.Add add)
+                                || add.attachedTo().isPresent())
+                        .isPresent();
+    }
+
+    void add(Entry entry) {
+        if (bytes < BYTES_MAX && concerns(entry.body())) {
+            entries.add(entry);
+            bytes += ENTRY_BYTES
+                    + (entry.body().payload() instanceof Payload.Inscription record
+                            ? record.content().size()
+                            : 0);
+        }
+    }
+
+    List<Entry> entries() {
+        return List.copyOf(entries);
+    }
+
+    /** The receipts that are not removed at this time, by the id of their payment or request. */
+    static Map<Hash, List<ListedFile>> receipts(NetworkSpec spec, List<Entry> entries, long timeMillis) {
+        FileRegister register = new FileRegister(spec);
+        entries.stream()
+                .filter(entry -> entry.header().timeMillis() <= timeMillis)
+                .forEach(entry -> register.add(entry.body(), entry.header()));
+        return register.files().stream()
+                .filter(file -> file.removal().isEmpty())
+                .collect(Collectors.groupingBy(file -> file.attachedTo().orElseThrow()));
+    }
+
+    /** Where the transactions are that a verifier needs for the receipts of these payments and requests. */
+    List<ChainPosition> positions(Set<Hash> subjects) {
+        Set<Hash> files = new HashSet<>();
+        List<ChainPosition> needed = new ArrayList<>();
+        for (Entry entry : entries) {
+            FileRecord record = FileRecord.in(entry.body()).orElse(null);
+            boolean isNeeded = record == null
+                    || (record instanceof FileRecord.Change change
+                            && change.files().stream().anyMatch(files::contains));
+            if (record instanceof FileRecord.Add add
+                    && add.attachedTo().filter(subjects::contains).isPresent()) {
+                add.files().forEach(file -> files.add(add.id(entry.body().sender(), file)));
+                isNeeded = true;
+            }
+            if (isNeeded) {
+                needed.add(new ChainPosition(entry.header().height(), entry.index()));
+            }
+        }
+        return files.isEmpty() ? List.of() : needed;
+    }
+}

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.file.Volume;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
@@ -51,7 +52,15 @@ record ContentStore(Volume volume) {
     record Appended(Written outcome, long bytes) {}
 
     /** A slice with its path. */
-    record Proven(Bytes path, Bytes bytes) {}
+    record Proven(Bytes path, Bytes bytes, Paths ofPiece) {}
+
+    /** The paths of all slices of one verified piece. */
+    record Paths(Content content, int piece, HashTree tree, Bytes abovePiece) {
+        Bytes of(Slice slice) {
+            int block = (int) (slice.offset() % Content.PIECE_BYTES) / Content.BLOCK_BYTES;
+            return tree.path(slice.level(), block >> slice.level()).concat(abovePiece);
+        }
+    }
 
     private record Piece(Bytes bytes, HashTree tree, Bytes path) {}
 
@@ -74,11 +83,31 @@ record ContentStore(Volume volume) {
     Optional<Proven> read(Content content, Slice slice) {
         return reading(content, file -> piece(file, content, slice.piece())).map(piece -> {
             int from = (int) (slice.offset() % Content.PIECE_BYTES);
-            return new Proven(
-                    piece.tree()
-                            .path(slice.level(), (from / Content.BLOCK_BYTES) >> slice.level())
-                            .concat(piece.path()),
-                    piece.bytes().slice(from, from + content.length(slice)));
+            Paths paths = new Paths(content, slice.piece(), piece.tree(), piece.path());
+            return new Proven(paths.of(slice), piece.bytes().slice(from, from + content.length(slice)), paths);
+        });
+    }
+
+    /**
+     * Reads and verifies only the slice, if an earlier read had the same piece. Rationale: a slow link asks for single
+     * blocks, and each would cost the hashes of sixteen.
+     */
+    Optional<Proven> read(Content content, Slice slice, @Nullable Paths earlier) {
+        if (earlier == null
+                || earlier.piece() != slice.piece()
+                || !earlier.content().equals(content)) {
+            return read(content, slice);
+        }
+        byte[] bytes = new byte[content.length(slice)];
+        Bytes path = earlier.of(slice);
+        return reading(content, file -> {
+            try {
+                return file.read(slice.offset(), bytes) && HashTree.proves(content, slice, bytes, path)
+                        ? Optional.of(new Proven(path, Bytes.wrap(bytes), earlier))
+                        : Optional.empty();
+            } catch (Volume.Failed unreadable) {
+                return Optional.empty();
+            }
         });
     }
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.file.Content;
@@ -51,6 +52,9 @@ final class PieceServer {
     private static final class Load {
         int requests;
         long bytes;
+
+        /** Of the piece that was read last for this partner. */
+        ContentStore.@Nullable Paths paths;
 
         void ended(int requestedBytes) {
             requests--;
@@ -111,7 +115,9 @@ final class PieceServer {
             refuse(from, get, Reason.LACKING);
             return;
         }
-        shelf.read(holding, bytes, store -> store.read(holding.content, slice), result -> {
+        ContentStore.Paths paths = load.paths;
+        shelf.read(holding, bytes, store -> store.read(holding.content, slice, paths), result -> {
+            result.ifPresent(proven -> load.paths = proven.ofPiece());
             load.ended(bytes);
             if (result.isPresent() && holding.isListed() && partners.isWelcome(from)) {
                 sentBytes += bytes;

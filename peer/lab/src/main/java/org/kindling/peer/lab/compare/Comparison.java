@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -13,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Fault;
 
@@ -84,42 +86,58 @@ public final class Comparison {
      * @return in the order of the designs, then of the seeds
      */
     public List<RunResult> run(ProgressListener progress, BooleanSupplier isStopped) {
-        ExecutorService runners =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-        try {
-            CompletionService<RunResult> running = new ExecutorCompletionService<>(runners);
-            AtomicLong seconds = new AtomicLong();
-            int all = 0;
-            for (long seed = seedFrom; seed <= seedTo; seed++) {
-                long thisSeed = seed;
-                for (Design design : designs) {
-                    Runnable secondPassed = isSimulatedByPeer(design) ? seconds::incrementAndGet : () -> {};
-                    running.submit(() -> runOnce(plan, design, members, thisSeed, secondPassed));
-                    all++;
-                }
+        AtomicLong seconds = new AtomicLong();
+        List<Callable<RunResult>> runs = new ArrayList<>();
+        for (long seed = seedFrom; seed <= seedTo; seed++) {
+            long thisSeed = seed;
+            for (Design design : designs) {
+                Runnable secondPassed = isSimulatedByPeer(design) ? seconds::incrementAndGet : () -> {};
+                runs.add(() -> runOnce(plan, design, members, thisSeed, secondPassed));
             }
-            double allSeconds = (double) all
-                    / designs.size()
-                    * Math.max(
-                            1,
-                            designs.stream()
-                                    .filter(Comparison::isSimulatedByPeer)
-                                    .count())
-                    * ComparisonRun.seconds(plan);
+        }
+        double allSeconds = (double) runs.size()
+                / designs.size()
+                * Math.max(
+                        1,
+                        designs.stream().filter(Comparison::isSimulatedByPeer).count())
+                * ComparisonRun.seconds(plan);
+        List<RunResult> results =
+                runAll(runs, Integer.MAX_VALUE, () -> seconds.get() / allSeconds, progress, isStopped);
+        results.sort(Comparator.comparing(RunResult::design).thenComparing(RunResult::seed));
+        return results;
+    }
+
+    /**
+     * @param atOnceMax runs at a time, also with more cores
+     * @param done the share of the whole work that is done
+     * @return the results of the finished runs, in any order
+     */
+    static <R> List<R> runAll(
+            List<Callable<R>> runs,
+            int atOnceMax,
+            DoubleSupplier done,
+            ProgressListener progress,
+            BooleanSupplier isStopped) {
+        ExecutorService runners = Executors.newFixedThreadPool(
+                Math.min(atOnceMax, Runtime.getRuntime().availableProcessors()));
+        try {
+            CompletionService<R> running = new ExecutorCompletionService<>(runners);
+            for (Callable<R> run : runs) {
+                running.submit(run);
+            }
             double reported = 0;
-            List<RunResult> results = new ArrayList<>();
-            while (results.size() < all && !isStopped.getAsBoolean()) {
-                Future<RunResult> finished = running.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            List<R> results = new ArrayList<>();
+            while (results.size() < runs.size() && !isStopped.getAsBoolean()) {
+                Future<R> finished = running.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (finished != null) {
                     results.add(finished.get());
                 }
-                double share = Math.min(1, seconds.get() / allSeconds);
+                double share = Math.min(1, done.getAsDouble());
                 if (share >= SHARE_MIN && (finished != null || share >= reported + PROGRESS_STEP)) {
-                    progress.progressed(results.size(), all, share);
+                    progress.progressed(results.size(), runs.size(), share);
                     reported = share;
                 }
             }
-            results.sort(Comparator.comparing(RunResult::design).thenComparing(RunResult::seed));
             return results;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,7 +2,6 @@ package org.kindling.peer.lab.compare;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,10 +12,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.TrackerFact;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.Peer;
@@ -26,10 +23,8 @@ import org.kindling.peer.lab.engine.Partitions;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.engine.StepListener;
 import org.kindling.peer.lab.model.NetworkConditions;
-import org.kindling.peer.lab.model.PeerFactory;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.nat.HomeKind;
-import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.peer.lab.scenario.setup.Participants;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -42,16 +37,12 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
-import org.kindling.protocol.ledger.Voting;
 
 /**
  * One simulated network of one design that goes through a failure plan. With the same seed, all designs have the same
  * members, and the same ones fail.
  */
 final class ComparisonRun {
-    private static final String TRACKER = "http://tracker.lab";
-    private static final int VALIDATORS_MAX = 20;
-    private static final int DOORS = 4;
     /** This member makes no other payments in a plan with a double spend. */
     private static final int DOUBLE_SPENDER = 0;
 
@@ -65,6 +56,7 @@ final class ComparisonRun {
     private static final Height EXPIRY = Height.of(100_000);
 
     private final Design design;
+    private final DesignSetup setup;
     private final FailurePlan plan;
     private final int members;
     private final Simulation simulation;
@@ -105,17 +97,14 @@ final class ComparisonRun {
 
     ComparisonRun(Design design, FailurePlan plan, int members, long seed) {
         this.design = design;
+        this.setup = new DesignSetup(design);
         this.plan = plan;
         this.members = members;
         this.nextMember = members;
         this.simulation = new Simulation(seed, NetworkConditions.fair());
-        int validators = design == Design.CLIENT_SERVER ? 1 : Math.min(members, VALIDATORS_MAX);
-        this.participants = new Participants(
-                simulation.random(),
-                members,
-                new ConsensusSetup(validators, Comparison.SLOT_MILLIS, Voting.Stall.WAIT));
+        this.participants = setup.participants(simulation, members);
         this.spec = participants.spec();
-        this.tracker = simulation.addTracker(TRACKER);
+        this.tracker = simulation.addTracker(DesignSetup.TRACKER);
         this.payers = simulation.random().stream("payers");
         this.victims = simulation.random().stream("victims");
         this.routers = simulation.random().stream("homes of members");
@@ -190,7 +179,7 @@ final class ComparisonRun {
     // ------------------------------------------------------------------ members
 
     private void startMembers() {
-        List<PeerPlan> founders = participants.founders(trackers(), seeds(), /* doors= */ 0);
+        List<PeerPlan> founders = participants.founders(setup.trackers(), setup.seeds(), /* doors= */ 0);
         if (design == Design.CLIENT_SERVER) {
             simulation.start(simulation.add(founders.get(0), Peer::new));
             for (int member = 0; member < members; member++) {
@@ -201,40 +190,12 @@ final class ComparisonRun {
         List<PeerPlan> plans = IntStream.range(0, members)
                 .mapToObj(member -> placed(founders.get(member), homes.get(member)))
                 .toList();
-        List<Door> doors = design == Design.PURE ? invitation(plans.stream()) : List.of();
-        plans.forEach(each -> simulation.add(each.withDoors(doors), factory()));
-        if (design == Design.STRUCTURED) {
-            simulation.hashTable().startEntryNode();
-        }
-        simulation.peers().forEach(simulation::start);
+        setup.start(simulation, plans);
     }
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private static PeerPlan placed(PeerPlan member, Optional<HomeKind> home) {
         return home.map(member::atHome).orElse(member);
-    }
-
-    /** Names some of these members, those that can be dialled first. */
-    private static List<Door> invitation(Stream<PeerPlan> hosts) {
-        return hosts.sorted(Comparator.comparing(
-                        host -> !host.home().map(HomeKind::isDialable).orElse(true)))
-                .limit(DOORS)
-                .map(host -> new Door(NodeId.of(host.key().publicKey()), host.endpoint()))
-                .toList();
-    }
-
-    private List<String> trackers() {
-        return design.hasTracker() ? List.of(TRACKER) : List.of();
-    }
-
-    private List<Seed> seeds() {
-        return design == Design.STRUCTURED ? List.of(Seed.DHT) : List.of();
-    }
-
-    private PeerFactory factory() {
-        return design == Design.TRACKER_ONLY
-                ? (setup, recovered, now) -> new TrackerOnlyPeer(new Peer(setup, recovered, now))
-                : Peer::new;
     }
 
     private LabPeer server() {
@@ -278,7 +239,7 @@ final class ComparisonRun {
 
     private void add(int count, boolean areInvited) {
         List<Door> doors = areInvited && design != Design.CLIENT_SERVER
-                ? invitation(simulation.living().stream()
+                ? DesignSetup.invitation(simulation.living().stream()
                         .filter(peer -> peer.index() < members)
                         .map(LabPeer::plan))
                 : List.of();
@@ -288,8 +249,9 @@ final class ComparisonRun {
                 clients.put(member, true);
             } else {
                 PeerPlan newcomer =
-                        participants.newcomer(member, trackers(), doors).with(to -> to.seeds = seeds());
-                simulation.start(simulation.add(placed(newcomer, homes.get(routers.nextInt(members))), factory()));
+                        participants.newcomer(member, setup.trackers(), doors).with(to -> to.seeds = setup.seeds());
+                simulation.start(
+                        simulation.add(placed(newcomer, homes.get(routers.nextInt(members))), setup.factory()));
             }
             newcomers.add(member, areInvited);
         }

@@ -170,6 +170,11 @@ public final class LabNetwork {
         downlinks.computeIfAbsent(peer, first -> new Downlink()).bytesPerSecond = bytesPerSecond;
     }
 
+    /** Sends bytes outside of links, as HTTP does, through the same uplink. Neither machine needs to run a peer. */
+    public void carry(LabPeer from, LabPeer to, int sizeBytes, Runnable arrival) {
+        eventQueue().after(travelNanos(from, to, sizeBytes), arrival);
+    }
+
     /** Time for one message of this size: latency, jitter, retransmissions and the queue of the sender's uplink. */
     long travelNanos(LabPeer from, LabPeer to, int sizeBytes) {
         long nanos = jittered(latencyNanos(from, to)) + extraNanos;

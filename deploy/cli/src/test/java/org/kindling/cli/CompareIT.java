@@ -86,6 +86,34 @@ final class CompareIT {
         assertThat(figures.at("/membersMisled/processes").asDouble()).isPositive();
     }
 
+    @Test
+    @Tag("processes")
+    void aServerSendsACopyOfAFileToEachMemberAndPeersOneInAll() throws Exception {
+        JsonNode result = Kindling.ask(directory, "compare", "one-file", "--peers", "4", "--seeds", "1..1", "--json");
+
+        assertThat(result.at("/designs/client-server/originCopiesWith4").asDouble())
+                .isEqualTo(3);
+        assertThat(result.at("/designs/client-server/membersWithFileAfterServerHalfway")
+                        .asDouble(-1))
+                .isZero();
+        assertThat(result.at("/designs/hybrid/originCopiesWith4").asDouble()).isBetween(1.0, 1.5);
+        assertThat(result.at("/best/hybrid").toString()).contains("originCopiesWith4");
+        assertThat(result.at("/best/client-server")).isEmpty();
+        assertThat(FILES)
+                .allSatisfy(name -> assertThat(directory.resolve("comparison").resolve(name))
+                        .isNotEmptyFile());
+        assertThat(directory.resolve("comparison/report.html"))
+                .content()
+                .contains("<h1>One file for all members</h1>", "the other pieces are lost", "<dt>Origin</dt>");
+    }
+
+    @Test
+    void aFileIsNeitherCalibratedNorSentToMoreMembersThanFitIntoMemory() {
+        assertThat(CommandOutput.by("compare", "one-file", "--calibrate").err()).contains("leave out --calibrate");
+        assertThat(CommandOutput.by("compare", "one-file", "--peers", "51").err())
+                .contains("it must be 4 to 50");
+    }
+
     private JsonNode compare(String out) throws Exception {
         return Kindling.ask(
                 directory, "compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json");

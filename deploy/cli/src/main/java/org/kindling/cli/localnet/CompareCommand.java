@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lab.SeedRange;
 import org.kindling.cli.lifecycle.ShutdownSignal;
@@ -25,7 +27,8 @@ import org.kindling.files.FileFailure;
 import org.kindling.localnet.DistinctMessages;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.compare.Calibration;
-import org.kindling.localnet.compare.Figure;
+import org.kindling.localnet.compare.FileSummary;
+import org.kindling.localnet.compare.Findings;
 import org.kindling.localnet.compare.PlanFile;
 import org.kindling.localnet.compare.PngDrawing;
 import org.kindling.localnet.compare.RealRun;
@@ -38,6 +41,8 @@ import org.kindling.peer.lab.compare.Comparison;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FailurePlan.Kind;
+import org.kindling.peer.lab.compare.FileComparison;
+import org.kindling.peer.lab.compare.FileResult;
 import org.kindling.peer.lab.compare.RunResult;
 import org.kindling.protocol.Printable;
 import picocli.CommandLine.Command;
@@ -63,6 +68,7 @@ import picocli.CommandLine.Spec;
             "  kindling compare split-in-half --peers 50 --seeds 1..20 --out split",
             "  kindling compare double-spend",
             "  kindling compare homes            members behind routers",
+            "  kindling compare one-file         a file for all members, and its origin killed",
             "  kindling compare plan.yaml        with events of your own, see docs/show.md",
             "  kindling compare newcomers-without-servers --calibrate"
         })
@@ -91,7 +97,8 @@ public final class CompareCommand implements Runnable {
     @Option(
             names = "--peers",
             paramLabel = "N",
-            description = "Members of each network at the start, 4 to 2000 (default: 20; 25 with --calibrate).")
+            description =
+                    "Members of each network at the start, 4 to 2000; for one-file at most 50 (default: 20; 25 with --calibrate).")
     private @Nullable Integer members;
 
     private int peers;
@@ -120,7 +127,7 @@ public final class CompareCommand implements Runnable {
     static final class Plans implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return PlanFile.INCLUDED.iterator();
+            return PlanFile.NAMES.iterator();
         }
     }
 
@@ -144,36 +151,56 @@ public final class CompareCommand implements Runnable {
 
     @Override
     public void run() {
-        int most = isCalibrating ? PROCESSES_MAX : PEERS_MAX;
+        boolean isFile = plan.equals(FileSummary.PLAN);
+        if (isFile && isCalibrating) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    FileSummary.PLAN
+                            + " cannot be calibrated; leave out --calibrate, or watch real peers send a file with: kindling show");
+        }
+        int most = isFile ? FileComparison.MEMBERS_MAX : isCalibrating ? PROCESSES_MAX : PEERS_MAX;
         peers = Objects.requireNonNullElse(members, isCalibrating ? PROCESSES : PEERS);
         if (peers < 4 || peers > most) {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 4 to " + most);
         }
         SeedRange range = SeedRange.parse(seeds);
+        if (isFile) {
+            List<FileResult> results = simulate(new FileComparison(peers, range.from(), range.to())::run);
+            report(plan, new FileSummary(peers, results), range, List.of());
+            return;
+        }
         FailurePlan failures = readPlan();
         PlanFile.warnings(failures, peers).forEach(printer::message);
         if (isCalibrating) {
             calibrate(failures, range);
             return;
         }
+        List<RunResult> results =
+                simulate(new Comparison(failures, List.of(Design.values()), peers, range.from(), range.to())::run);
+        report(failures.name(), new Summary(failures, peers, results), range, PlanFile.warnings(failures, peers));
+    }
+
+    private <R> List<R> simulate(BiFunction<Comparison.ProgressListener, BooleanSupplier, List<R>> comparison) {
         requireWritable();
         PngDrawing.prepare();
         AtomicBoolean isStopped = new AtomicBoolean();
         ShutdownSignal.prepare(() -> isStopped.set(true));
         long start = System.nanoTime();
-        List<RunResult> results = new Comparison(failures, List.of(Design.values()), peers, range.from(), range.to())
-                .run(
-                        (done, all, share) -> printer.message(progress(done, all, share, System.nanoTime() - start)),
-                        isStopped::get);
+        List<R> results = comparison.apply(
+                (done, all, share) -> printer.message(progress(done, all, share, System.nanoTime() - start)),
+                isStopped::get);
         if (results.isEmpty()) {
             throw new CommandFailed(ExitCode.FAILED, "interrupted before the first run was finished");
         }
-        Summary summary = new Summary(failures, peers, results);
+        return results;
+    }
+
+    private void report(String name, Findings summary, SeedRange range, List<String> warnings) {
         String command = "kindling compare " + ShellWord.of(plan) + " --peers " + peers + " --seeds " + range;
         String setup =
                 peers + " members, " + Summary.counted(summary.seeds(), "seed") + " (" + range + "), " + version();
         List<Path> files = write(new ReportFiles(summary, setup, Printable.line(command)));
-        print(failures, summary, files);
+        print(name, summary, warnings, files);
     }
 
     private FailurePlan readPlan() {
@@ -292,38 +319,24 @@ public final class CompareCommand implements Runnable {
                 Locale.ROOT, "%d of %d runs, about %d:%02d left", done, all, left.toMinutes(), left.toSecondsPart());
     }
 
-    private void print(FailurePlan failures, Summary summary, List<Path> files) {
+    private void print(String name, Findings summary, List<String> warnings, List<Path> files) {
         if (printer.isJson()) {
             Map<String, Map<String, Double>> designs = new LinkedHashMap<>();
             Map<String, List<String>> best = new LinkedHashMap<>();
             Map<String, String> definitions = new LinkedHashMap<>();
             for (Design design : summary.designs()) {
-                Map<String, Double> medians = new LinkedHashMap<>();
-                for (Figure figure : Figure.values()) {
-                    medians.put(figure.slug(), summary.median(figure, design));
-                }
-                designs.put(design.slug(), medians);
-                best.put(
-                        design.slug(),
-                        summary.wins(design).stream().map(Figure::slug).toList());
+                designs.put(design.slug(), summary.medians(design));
+                best.put(design.slug(), summary.bestFigures(design));
                 definitions.put(design.slug(), design.definition());
             }
             printer.json(new Compared(
-                    failures.name(),
-                    peers,
-                    summary.seeds(),
-                    designs,
-                    best,
-                    definitions,
-                    summary.notes(),
-                    PlanFile.warnings(failures, peers),
-                    files));
+                    name, peers, summary.seeds(), designs, best, definitions, summary.notes(), warnings, files));
             return;
         }
-        printer.line(failures.title());
+        printer.line(summary.title());
         printer.table(summary.heads(), summary.textRows());
         printer.line("");
-        printer.line("Medians and ranges of " + Summary.counted(summary.seeds(), "seed") + ";" + Summary.BEST
+        printer.line("Medians and ranges of " + Summary.counted(summary.seeds(), "seed") + ";" + Findings.BEST
                 + " marks the best designs where they differ.");
         summary.notes().forEach(printer::line);
         printer.line("");

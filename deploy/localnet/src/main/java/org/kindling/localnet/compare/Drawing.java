@@ -1,6 +1,6 @@
 package org.kindling.localnet.compare;
 
-/** A surface for the timeline; lengths are in pixels, colours are {@code 0xRRGGBB}. */
+/** A surface for a {@link Picture}; lengths are in pixels, colours are {@code 0xRRGGBB}. */
 interface Drawing {
     /** Position of a text relative to its x. */
     enum Anchor {

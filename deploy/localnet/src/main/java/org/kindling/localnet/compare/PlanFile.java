@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
@@ -59,6 +60,10 @@ public final class PlanFile {
             "homes-one-reachable",
             "homes-mixed");
 
+    /** With the comparison of a file, which has no events. */
+    public static final List<String> NAMES =
+            Stream.concat(INCLUDED.stream(), Stream.of(FileSummary.PLAN)).toList();
+
     private static final Pattern WHOLE = Pattern.compile("[0-9]{1,4}");
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}) ?%");
     private static final int NEWCOMERS_MAX = 1_000;
@@ -96,7 +101,7 @@ public final class PlanFile {
         if (Files.notExists(path)) {
             throw new Invalid(
                     "'" + Printable.line(nameOrFile) + "' is neither a file nor an included plan; these are: "
-                            + String.join(", ", INCLUDED),
+                            + String.join(", ", NAMES),
                     null);
         }
         String name = String.valueOf(path.getFileName()).replaceFirst("(?i)\\.ya?ml$", "");

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.kindling.files.Csv;
 import org.kindling.peer.lab.compare.Design;
-import org.kindling.peer.lab.compare.FailurePlan;
 
 /** Writes the report of a comparison: an HTML page that contains everything, and parts of it for papers and slides. */
 public final class ReportFiles {
@@ -20,22 +19,6 @@ public final class ReportFiles {
             + "td strong{background:#d9f0e3;padding:.1rem .3rem;margin-left:-.3rem}dt{font-weight:700;margin-top:.8rem}"
             + "th,td+td{white-space:nowrap}dd{margin:0}dd+dd{color:#17683f}code{font-family:ui-monospace,monospace}";
 
-    private static final String TERMS = """
-            <dl>
-            <dt>Accepted</dt><dd>A peer or the server has acknowledged the payment. It can still be undone.</dd>
-            <dt>Final</dt><dd>The payment cannot be undone any more. The server decides that alone; among peers it takes
-            the votes of more than two thirds of the validators, which are the first 20 members.</dd>
-            <dt>Time without finality</dt><dd>No block became final on any peer or server. Without failures this is
-            about the 2 s between two blocks.</dd>
-            <dt>Double spend</dt><dd>One account pays the same money to two members. Only one payment can become final;
-            the other one is undone if it was accepted.</dd>
-            <dt>Newcomer</dt><dd>A new member that has no invitation and knows only the server, the tracker or the entry
-            node.</dd>
-            <dt>Connected</dt><dd>In the largest group of members whose peers have paths of links to each other, or able
-            to reach the server.</dd>
-            </dl>
-            """;
-
     private static final String HTML = "report.html";
     private static final String SVG = "timeline.svg";
     private static final String CSV = "runs.csv";
@@ -44,8 +27,8 @@ public final class ReportFiles {
 
     public static final List<String> NAMES = List.of(HTML, SVG, CSV, LATEX, PNG);
 
-    private final FailurePlan plan;
-    private final Summary summary;
+    private final Picture picture;
+    private final Findings summary;
     private final String setup;
     private final String command;
 
@@ -53,8 +36,8 @@ public final class ReportFiles {
      * @param setup members, seeds and version, as text
      * @param command repeats the comparison
      */
-    public ReportFiles(Summary summary, String setup, String command) {
-        this.plan = summary.plan();
+    public ReportFiles(Findings summary, String setup, String command) {
+        this.picture = summary.picture();
         this.summary = summary;
         this.setup = setup;
         this.command = command;
@@ -80,32 +63,31 @@ public final class ReportFiles {
     }
 
     private String svg() {
-        Timeline timeline = new Timeline(summary);
-        SvgDrawing drawing = new SvgDrawing(Timeline.WIDTH, timeline.height(), plan.title());
-        timeline.draw(drawing);
+        SvgDrawing drawing = new SvgDrawing(Picture.WIDTH, picture.height(), summary.title());
+        picture.draw(drawing);
         return drawing.svg();
     }
 
     private byte[] png() {
-        Timeline timeline = new Timeline(summary);
-        PngDrawing drawing = new PngDrawing(Timeline.WIDTH, timeline.height());
-        timeline.draw(drawing);
+        PngDrawing drawing = new PngDrawing(Picture.WIDTH, picture.height());
+        picture.draw(drawing);
         return drawing.png();
     }
 
     private String html() {
-        String title = SvgDrawing.escape(plan.title());
+        String title = SvgDrawing.escape(summary.title());
         return "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
                 + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" + title
                 + "</title>\n<style>" + STYLE + "</style>\n<h1>" + title + "</h1>\n<p>" + SvgDrawing.escape(setup)
-                + ". Bars are averages; the table has medians and ranges, and marks the best designs where they"
-                + " differ.</p>\n" + svg() + table()
+                + ". Bars are " + picture.bars()
+                + "; the table has medians and ranges, and marks the best designs where they differ.</p>\n" + svg()
+                + table()
                 + summary.notes().stream()
                         .map(note -> element("p", note) + "\n")
                         .collect(joining())
                 + "<h2>Designs</h2>\n<dl>\n"
                 + summary.designs().stream().map(this::definition).collect(joining())
-                + "</dl>\n<h2>Terms</h2>\n" + TERMS
+                + "</dl>\n<h2>Terms</h2>\n" + summary.terms()
                 + "<p>Simulated with " + element("code", command) + "</p>\n</html>\n";
     }
 
@@ -117,9 +99,9 @@ public final class ReportFiles {
         StringBuilder table = new StringBuilder("<table>\n<thead><tr>");
         summary.heads().forEach(head -> table.append(element("th", head)));
         table.append("</tr></thead>\n<tbody>\n");
-        for (Summary.Row row : summary.rows()) {
+        for (Findings.Row row : summary.rows()) {
             table.append("<tr>").append(element("td", row.title()));
-            for (Summary.Cell cell : row.cells()) {
+            for (Findings.Cell cell : row.cells()) {
                 table.append(
                         cell.isBest() ? "<td>" + element("strong", cell.text()) + "</td>" : element("td", cell.text()));
             }
@@ -143,9 +125,9 @@ public final class ReportFiles {
         String columns = "l" + "r".repeat(summary.designs().size());
         StringBuilder tex = new StringBuilder("% " + command + "\n\\begin{tabular}{" + columns + "}\n");
         tex.append(String.join(" & ", summary.heads())).append(" \\\\\n\\hline\n");
-        for (Summary.Row row : summary.rows()) {
+        for (Findings.Row row : summary.rows()) {
             tex.append(latex(row.title()));
-            for (Summary.Cell cell : row.cells()) {
+            for (Findings.Cell cell : row.cells()) {
                 tex.append(" & ").append(cell.isBest() ? "\\textbf{" + latex(cell.text()) + "}" : latex(cell.text()));
             }
             tex.append(" \\\\\n");

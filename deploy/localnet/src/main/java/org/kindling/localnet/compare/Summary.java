@@ -1,6 +1,9 @@
 package org.kindling.localnet.compare;
 
 import static java.util.stream.Collectors.joining;
+import static org.kindling.localnet.compare.Samples.HIGHER;
+import static org.kindling.localnet.compare.Samples.LOWER;
+import static org.kindling.localnet.compare.Samples.NEITHER;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,14 +22,7 @@ import org.kindling.peer.lab.compare.RunResult.Outcome;
 import org.kindling.peer.lab.nat.HomeKind;
 
 /** The results of a comparison by design: the median of each figure over the seeds, its range, and the best designs. */
-public final class Summary {
-    /** Follows a cell of the best designs in plain text. */
-    public static final String BEST = " *";
-
-    private static final int HIGHER = 1;
-    private static final int LOWER = -1;
-    private static final int NEITHER = 0;
-
+public final class Summary extends Findings {
     /**
      * A row of the table.
      *
@@ -58,11 +54,21 @@ public final class Summary {
             new Line(Figure.KILOBYTES, LOWER, 0.2, "fewest bytes"),
             new Line(Figure.CENTRAL_REQUESTS, LOWER, 0, "fewest requests to a central service"));
 
-    /** @param text such as {@code 4 (3–6)} */
-    record Cell(String text, boolean isBest) {}
-
-    /** @param cells one for each design */
-    record Row(String title, List<Cell> cells) {}
+    private static final String TERMS = """
+            <dl>
+            <dt>Accepted</dt><dd>A peer or the server has acknowledged the payment. It can still be undone.</dd>
+            <dt>Final</dt><dd>The payment cannot be undone any more. The server decides that alone; among peers it takes
+            the votes of more than two thirds of the validators, which are the first 20 members.</dd>
+            <dt>Time without finality</dt><dd>No block became final on any peer or server. Without failures this is
+            about the 2 s between two blocks.</dd>
+            <dt>Double spend</dt><dd>One account pays the same money to two members. Only one payment can become final;
+            the other one is undone if it was accepted.</dd>
+            <dt>Newcomer</dt><dd>A new member that has no invitation and knows only the server, the tracker or the entry
+            node.</dd>
+            <dt>Connected</dt><dd>In the largest group of members whose peers have paths of links to each other, or able
+            to reach the server.</dd>
+            </dl>
+            """;
 
     private final FailurePlan plan;
     private final int members;
@@ -86,6 +92,21 @@ public final class Summary {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
+    @Override
+    public String title() {
+        return plan.title();
+    }
+
+    @Override
+    Picture picture() {
+        return new Timeline(this);
+    }
+
+    @Override
+    String terms() {
+        return TERMS;
+    }
+
     FailurePlan plan() {
         return plan;
     }
@@ -94,6 +115,7 @@ public final class Summary {
         return members;
     }
 
+    @Override
     public List<Design> designs() {
         return List.copyOf(runs.keySet());
     }
@@ -102,15 +124,9 @@ public final class Summary {
         return runs.getOrDefault(design, List.of());
     }
 
+    @Override
     public int seeds() {
         return runs.values().stream().mapToInt(List::size).max().orElse(0);
-    }
-
-    /** Titles of the designs, after an empty cell. */
-    public List<String> heads() {
-        List<String> heads = new ArrayList<>(List.of(""));
-        designs().forEach(design -> heads.add(design.title()));
-        return heads;
     }
 
     /** The figures that say something about this plan. */
@@ -135,28 +151,11 @@ public final class Summary {
         return runs.values().stream().flatMap(List::stream).anyMatch(run -> figure.of(run) > 0);
     }
 
+    @Override
     List<Row> rows() {
-        List<Row> rows = new ArrayList<>();
-        for (Figure figure : figures()) {
-            List<Design> best = best(figure);
-            rows.add(new Row(
-                    figure.title() + total(figure),
-                    designs().stream()
-                            .map(design -> new Cell(cell(figure, design), best.contains(design)))
-                            .toList()));
-        }
-        return rows;
-    }
-
-    /** The rows for a terminal. */
-    public List<List<String>> textRows() {
-        List<List<String>> rows = new ArrayList<>();
-        for (Row row : rows()) {
-            List<String> cells = new ArrayList<>(List.of(row.title()));
-            row.cells().forEach(cell -> cells.add(cell.text() + (cell.isBest() ? BEST : "")));
-            rows.add(cells);
-        }
-        return rows;
+        return figures().stream()
+                .map(figure -> samples(figure).row(figure.title() + total(figure), figure::format, best(figure)))
+                .toList();
     }
 
     /** What a count is a part of. */
@@ -170,46 +169,38 @@ public final class Summary {
         };
     }
 
-    /** In ascending order. */
-    private List<Double> values(Figure figure, Design design) {
-        return runs(design).stream()
-                .filter(figure::isMeasured)
-                .map(figure::of)
-                .sorted()
-                .toList();
+    private Samples samples(Figure figure) {
+        return new Samples(
+                designs(),
+                design -> runs(design).stream()
+                        .filter(figure::isMeasured)
+                        .map(figure::of)
+                        .toList());
     }
 
     /** 0 if it was measured in no run. */
     public double median(Figure figure, Design design) {
-        return RunResult.median(values(figure, design));
+        return samples(figure).median(design);
     }
 
-    private String cell(Figure figure, Design design) {
-        List<Double> values = values(figure, design);
-        if (values.isEmpty()) {
-            return "–";
+    @Override
+    public Map<String, Double> medians(Design design) {
+        Map<String, Double> medians = new LinkedHashMap<>();
+        for (Figure figure : Figure.values()) {
+            medians.put(figure.slug(), median(figure, design));
         }
-        String median = figure.format(median(figure, design));
-        String least = figure.format(values.get(0));
-        String most = figure.format(values.get(values.size() - 1));
-        return least.equals(most) ? median : median + " (" + least + "–" + most + ")";
+        return medians;
     }
 
-    /** The designs whose median is the best one or ties with it; none if all tie. */
     private List<Design> best(Figure figure) {
         Line line =
                 LINES.stream().filter(one -> one.figure() == figure).findFirst().orElseThrow();
-        List<Design> measured = designs().stream()
-                .filter(design -> !values(figure, design).isEmpty())
-                .toList();
-        double top = measured.stream()
-                .mapToDouble(design -> line.better() * median(figure, design))
-                .max()
-                .orElse(0);
-        List<Design> best = measured.stream()
-                .filter(design -> line.better() * median(figure, design) >= top - line.noise())
-                .toList();
-        return best.size() == measured.size() ? List.of() : best;
+        return samples(figure).best(line.better(), line.noise());
+    }
+
+    @Override
+    public List<String> bestFigures(Design design) {
+        return wins(design).stream().map(Figure::slug).toList();
     }
 
     /** The figures in which this design is the best, alone or with others. */
@@ -219,7 +210,7 @@ public final class Summary {
                 .toList();
     }
 
-    /** The same in words. */
+    @Override
     List<String> merits(Design design) {
         List<Figure> wins = wins(design);
         return LINES.stream()
@@ -228,7 +219,7 @@ public final class Summary {
                 .toList();
     }
 
-    /** Sentences that are needed to read the table rightly. */
+    @Override
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         IntSummaryStatistics seeds = Arrays.stream(Design.values())
@@ -302,7 +293,8 @@ public final class Summary {
                 .toArray();
     }
 
-    /** One row for each run: design, seed and all figures, for spreadsheets. */
+    /** One row for each run: design, seed and all figures. */
+    @Override
     List<List<String>> runRows() {
         List<List<String>> rows = new ArrayList<>();
         List<String> heads = new ArrayList<>(List.of("design", "seed", "payments"));

@@ -9,8 +9,7 @@ import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.FailurePlan;
 
 /** Draws the payments of each design over time and how long they waited for finality, with the incidents above. */
-final class Timeline {
-    static final int WIDTH = 1_200;
+final class Timeline implements Picture {
     private static final int LEFT = 150;
     private static final int RIGHT = 1_190;
     private static final int TOP = 58;
@@ -22,9 +21,6 @@ final class Timeline {
     /** Shorter waits are usual; they get no label and do not fill the lane. */
     private static final double WAIT_SECONDS_USUAL = 10;
 
-    private static final int INK = 0x1d1a16;
-    private static final int FAINT = 0x665d52;
-    private static final int LINE = 0xddd3c4;
     /** In the order of the outcomes. */
     private static final int[] COLOURS = {0x1f9d6b, 0x7a63d1, 0xe2b13c, 0xb3261e};
 
@@ -41,11 +37,18 @@ final class Timeline {
         this.summary = summary;
     }
 
-    int height() {
+    @Override
+    public String bars() {
+        return "averages";
+    }
+
+    @Override
+    public int height() {
         return TOP + LANE * summary.designs().size() + 60;
     }
 
-    void draw(Drawing drawing) {
+    @Override
+    public void draw(Drawing drawing) {
         int foot = TOP + LANE * summary.designs().size();
         double most = summary.designs().stream()
                 .flatMap(design -> summary.timeline(design).stream())

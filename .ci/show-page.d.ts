@@ -1,4 +1,4 @@
-// What figures.js uses of show.html, into which it is inserted.
+// What figures.js and delivery.js use of show.html, into which they are inserted.
 
 declare const KILLED: Member['state'];
 declare const SERVER: number;

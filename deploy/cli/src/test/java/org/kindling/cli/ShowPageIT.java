@@ -10,6 +10,8 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +144,43 @@ final class ShowPageIT {
 
             assertThat(browser.complaints()).isEmpty();
             assertThat(show.interrupt().exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void aServerSendsACopyToEachMemberAndIsKilledHalfway() throws Exception {
+        PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
+        try (Kindling show = Kindling.start(directory, "show", "--peers", "5", "--json");
+                BrowserPage browser = new BrowserPage()) {
+            Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
+            Network server = Network.of(page, "Client-server");
+            Locator headline = page.getByRole(AriaRole.STATUS);
+            assertThat(headline).containsText("The same payments in three networks");
+
+            press(page, "Send file");
+            assertThat(headline).containsText("The origin of the file is killed");
+            assertThat(headline).containsText("Client-server: members cannot get the rest from each other");
+            server.shows("✕ 0 of 4 have the file");
+            assertThat(server.panel()).containsText(Pattern.compile("(49|[5-9]\\d)%received"));
+            picture(page, "show-file");
+
+            press(page, "Restore");
+            server.shows("✓ All 4 have it");
+            server.shows("100%received4.0 copies");
+            for (String name : List.of("Pure P2P", "Hybrid")) {
+                Network peers = Network.of(page, name);
+                peers.shows("✓ All 4 have it");
+                assertThat(peers.panel()).containsText(Pattern.compile("100%received[12]\\.\\d copies"));
+            }
+
+            press(page, "Report");
+            assertThat(page.getByRole(AriaRole.DIALOG)).containsText("16.0 MiB (4.0 copies)");
+            assertThat(browser.complaints()).isEmpty();
+            Kindling.Said ended = show.interrupt();
+            assertThat(ended.exitCode()).isZero();
+            assertThat(ended.err())
+                    .contains("server: 0 of 4 have the file; the origin ")
+                    .containsPattern("hybrid: . of 4 have the file");
         }
     }
 

@@ -1,6 +1,8 @@
 package org.kindling.localnet.show;
 
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,24 +16,34 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.Receipt;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalPeer;
 import org.kindling.localnet.LocalTracker;
 import org.kindling.localnet.load.Acceptance;
 import org.kindling.localnet.load.PaymentLoad;
+import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
+import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.TrackerFact;
 import org.kindling.peer.boundary.VotingFact;
+import org.kindling.peer.boundary.file.FileRefusal;
+import org.kindling.peer.boundary.file.FileReply;
+import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.DoubleSpends;
 import org.kindling.peer.lab.compare.FailurePlan;
 import org.kindling.peer.lab.compare.FinalityGaps;
 import org.kindling.peer.shell.PeerNode;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -46,10 +58,13 @@ abstract class LiveNetwork implements AutoCloseable {
     /** In each network, killed ones included. */
     static final int MEMBERS_MAX = 100;
 
-    /** One for each member, and the last one for double spends. */
-    static final int ACCOUNTS = MEMBERS_MAX + 1;
+    /** One for each member, then one that adds files, and the last one for double spends. */
+    static final int ACCOUNTS = MEMBERS_MAX + 2;
 
     private static final int PROMPT_BLOCKS = 5;
+
+    /** A record is usually in the next block, but few validators may be left to make one. */
+    private static final int LISTING_BLOCKS = 30;
 
     private final Design design;
     private final LocalNetwork network;
@@ -67,6 +82,7 @@ abstract class LiveNetwork implements AutoCloseable {
     private final Optional<PaymentLoad> load;
 
     private volatile Set<Integer> cutOff = Set.of();
+    private volatile Optional<Delivery> delivery = Optional.empty();
 
     /** The last second in which a peer answered slowly or refused a payment as busy. */
     private volatile double overloadedAt = Double.NEGATIVE_INFINITY;
@@ -220,6 +236,96 @@ abstract class LiveNetwork implements AutoCloseable {
         }
     }
 
+    // ------------------------------------------------------------------ files
+
+    /**
+     * Submits the record of the file at its origin, and waits until that peer would take the bytes.
+     *
+     * @return the reason of a failure
+     */
+    final Optional<String> list(SampleFile file) {
+        try {
+            RunningPeer origin = origin(file);
+            KindlingClient client = peerOf(file.author()).orElseThrow().client();
+            Receipt unused =
+                    client.send(network.wallet(MEMBERS_MAX), fileRecord(file).inscription());
+            Await.until(
+                    "a block with its record",
+                    Duration.ofMillis(LISTING_BLOCKS * network.spec().blockIntervalMillis()),
+                    () -> !upload(origin, file, Bytes.EMPTY).equals(new FileReply.Refused(FileRefusal.UNLISTED)));
+            return Optional.empty();
+        } catch (IOException | StartFailed e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Gives the bytes to the origin, from which the members then fetch them.
+     *
+     * @param failure of {@link #list}
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    final void deliver(SampleFile file, Optional<String> failure) {
+        Delivery next = new Delivery(file, clock.getAsDouble());
+        delivery = Optional.of(next);
+        endDownloads();
+        try {
+            if (failure.isPresent()) {
+                next.fail(failure.get());
+            } else if (upload(origin(file), file, file.bytes()) instanceof FileReply.Refused refused) {
+                next.fail("the origin refuses it: " + Slug.of(refused.reason()));
+            } else {
+                beginDownloads(
+                        next,
+                        fileRecord(file).id(network.wallet(MEMBERS_MAX).key().publicKey(), file.entry()));
+            }
+        } catch (StartFailed e) {
+            next.fail(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static FileRecord.Add fileRecord(SampleFile file) {
+        return new FileRecord.Add(List.of(file.entry()), Optional.empty());
+    }
+
+    private RunningPeer origin(SampleFile file) {
+        return peerOf(file.author())
+                .flatMap(LocalPeer::inJvm)
+                .orElseThrow(() -> new StartFailed(
+                        design == Design.CLIENT_SERVER ? "the server cannot be reached" : "its peer does not run"));
+    }
+
+    private static FileReply upload(RunningPeer origin, SampleFile file, Bytes bytes) {
+        return Await.result(
+                origin.node().files(new FileRequest.Upload(file.content(), 0, bytes)), "the origin does not answer");
+    }
+
+    /** Peers fetch each file by themselves; other members have to ask for the one with this id. */
+    void beginDownloads(Delivery begun, Hash id) {}
+
+    void endDownloads() {}
+
+    /** Whether a server still delivers the file, and has sent less than half; on a busy machine it is late. */
+    boolean isServerBeforeHalfway() {
+        return false;
+    }
+
+    /** The origin is the author's peer, or else the server. */
+    abstract boolean hasOrigin(SampleFile file);
+
+    /** Kills the author of the file, and its origin. */
+    void killOrigin(SampleFile file) {
+        perform(FailurePlan.Kind.KILL_MEMBERS, List.of(file.author()));
+    }
+
+    final Optional<Delivery> delivery() {
+        return delivery;
+    }
+
+    final Optional<Delivery.State> fileState() {
+        return delivery.map(last -> last.state(members(), hasOrigin(last.file()), clock.getAsDouble()));
+    }
+
     // ------------------------------------------------------------------ state
 
     /** Asks a peer. It is overloaded if the question or its events wait for a quarter of the time between blocks. */
@@ -298,12 +404,14 @@ abstract class LiveNetwork implements AutoCloseable {
                 hasFinality ? Optional.of((int) gaps.presentSeconds(now)) : Optional.empty(),
                 hasFinality ? Optional.of((int) gaps.longestSeconds(now)) : Optional.empty(),
                 peers(),
-                hasServer());
+                hasServer(),
+                fileState());
     }
 
     /** Closes the network only if it is the page's own. */
     @Override
     public final void close() {
+        endDownloads();
         load.ifPresent(own -> {
             own.close();
             network.close();

@@ -45,6 +45,7 @@ record PageFrame(
      * @param suspecting members whose peer has reported the tracker as false
      * @param withoutFinality seconds since a block became final; empty without validators
      * @param server whether the server or tracker runs; empty if there is none
+     * @param file the last one that was sent to all members
      */
     record Network(
             String kind,
@@ -58,7 +59,8 @@ record PageFrame(
             Optional<Integer> withoutFinality,
             Optional<Integer> longestWithoutFinality,
             @JsonInline Optional<Peers> peers,
-            Optional<Boolean> server) {}
+            Optional<Boolean> server,
+            Optional<Delivery.State> file) {}
 
     /** @param branch 0 for that of most members; empty if the member knows no tip */
     record MemberState(int number, Member.State state, boolean hasJoined, Optional<Integer> branch) {}

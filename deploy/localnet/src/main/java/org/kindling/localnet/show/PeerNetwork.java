@@ -13,9 +13,11 @@ import java.util.function.DoubleSupplier;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalPeer;
 import org.kindling.localnet.LocalTracker;
+import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.protocol.identity.Capsule;
@@ -42,11 +44,15 @@ final class PeerNetwork extends LiveNetwork {
     /** Linked peers that run elsewhere. */
     private final Map<NodeId, Integer> guests = new ConcurrentHashMap<>();
 
+    /** The bytes of files that each peer had sent at its last report, since its last start. */
+    private final Map<Integer, Long> sentBytes = new ConcurrentHashMap<>();
+
     PeerNetwork(LocalNetwork network, boolean isOwn, DoubleSupplier clock) {
         super(network.tracker().isPresent() ? Design.HYBRID : Design.PURE, network, isOwn, clock);
         network.watch(peer -> {
             numbers.put(peer.node().orElseThrow(), peer.number());
             observe(peer.number(), peer);
+            sentBytes.remove(peer.number());
             member(peer.number()).setAlive(true);
             if (peer.isFounder() && peer.isAtHome()) {
                 member(peer.number()).setJoined();
@@ -90,16 +96,44 @@ final class PeerNetwork extends LiveNetwork {
     void read() {
         for (LocalPeer peer : network().running()) {
             peer.inJvm()
-                    .ifPresent(running -> ask(running, this::report).onSuccess(report -> {
-                        if (peer.inJvm().filter(running::equals).isPresent()) {
-                            reports.put(peer.number(), report);
-                            member(peer.number()).setConnected(!report.links().isEmpty());
-                        }
-                    }));
+                    .ifPresent(running -> ask(running, view -> report(peer.number(), view))
+                            .onSuccess(report -> {
+                                if (peer.inJvm().filter(running::equals).isPresent()) {
+                                    reports.put(peer.number(), report);
+                                    member(peer.number())
+                                            .setConnected(!report.links().isEmpty());
+                                }
+                            }));
         }
     }
 
-    private Report report(PeerView view) {
+    @Override
+    boolean hasOrigin(SampleFile file) {
+        return member(file.author()).isAlive();
+    }
+
+    /** First counts what the origin has sent since its last report. */
+    @Override
+    void killOrigin(SampleFile file) {
+        network()
+                .peer(file.author())
+                .inJvm()
+                .ifPresent(origin ->
+                        Await.result(ask(origin, view -> report(file.author(), view)), "the origin does not answer"));
+        super.killOrigin(file);
+    }
+
+    private void readFiles(int member, FileStatus files) {
+        long sent = files.activity().sentBytes();
+        long before = Objects.requireNonNullElse(sentBytes.put(member, sent), 0L);
+        delivery().ifPresent(last -> {
+            last.setReceived(member, files.copies(last.file().content()).storedBytes());
+            last.addSent(member == last.file().author() ? sent - before : 0);
+        });
+    }
+
+    private Report report(int member, PeerView view) {
+        view.files().ifPresent(files -> readFiles(member, files));
         return new Report(
                 chain().read(view),
                 List.copyOf(view.links()),

@@ -11,10 +11,12 @@ import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.nat.LinkOrigin;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.lab.compare.Design;
+import org.kindling.protocol.crypto.Hash;
 
 /** A server that alone has the ledger, and members who use its API. The server is the only peer of its network. */
 final class ServerNetwork extends LiveNetwork {
     private volatile Optional<ChainWatch.Tip> tip = Optional.empty();
+    private volatile Optional<ServerUplink> uplink = Optional.empty();
 
     ServerNetwork(LocalNetwork network, DoubleSupplier clock) {
         super(Design.CLIENT_SERVER, network, true, clock);
@@ -45,6 +47,40 @@ final class ServerNetwork extends LiveNetwork {
 
     @Override
     void killPeersOf(List<Integer> numbers) {}
+
+    @Override
+    void beginDownloads(Delivery begun, Hash id) {
+        ServerUplink next = new ServerUplink(begun, id);
+        uplink = Optional.of(next);
+        next.start(members(), this::peerOf);
+    }
+
+    @Override
+    void endDownloads() {
+        uplink.ifPresent(ServerUplink::close);
+    }
+
+    @Override
+    boolean isServerBeforeHalfway() {
+        return fileState()
+                .filter(file -> file.failure().isEmpty()
+                        && 2 * file.sentBytes() < (long) file.receivers().size() * file.bytes()
+                        && file.receivers().stream()
+                                .anyMatch(receiver -> !receiver.isWhole()
+                                        && peerOf(receiver.number()).isPresent()))
+                .isPresent();
+    }
+
+    @Override
+    boolean hasOrigin(SampleFile file) {
+        return server().isPresent();
+    }
+
+    @Override
+    void killOrigin(SampleFile file) {
+        super.killOrigin(file);
+        killServer();
+    }
 
     @Override
     void read() {

@@ -25,6 +25,8 @@ final class Show implements AutoCloseable {
     private static final long TICK_MILLIS = 250;
 
     private static final int TICKS_A_FRAME = 2;
+    /** Ticks between two lines about a file. */
+    private static final int TICKS_A_LINE = 8;
     /** Ticks between two updates of a network of another command while no page is open and no payment is timed. */
     private static final int TICKS_UNWATCHED = 20;
 
@@ -35,6 +37,7 @@ final class Show implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Daemons.named("show-clock"));
     private volatile ShowRun run;
     private final Stopper stopper;
+    private volatile Consumer<String> terminal = message -> {};
     private int ticks;
 
     /**
@@ -47,8 +50,9 @@ final class Show implements AutoCloseable {
         this.run = this.runs.get();
     }
 
-    /** Returns when all networks run. */
+    /** Returns when all networks run; later, the progress of files is reported too. */
     void start(Consumer<String> progress) {
+        terminal = progress;
         run.start(progress, stopper);
     }
 
@@ -68,8 +72,21 @@ final class Show implements AutoCloseable {
             if (ticks % TICKS_A_FRAME == 0) {
                 viewers.send(run.frame());
             }
+            if (ticks % TICKS_A_LINE == 0) {
+                run.fileNews().forEach(terminal);
+            }
+            if (run.isHalfway()) {
+                actions.execute(this::killOriginIfHalfway);
+            }
         } catch (RuntimeException bug) {
             LOG.error("the state of the networks could not be read", bug);
+        }
+    }
+
+    /** Asks again, because another file or another run may have come first. */
+    private void killOriginIfHalfway() {
+        if (run.isHalfway()) {
+            run.killOrigin();
         }
     }
 
@@ -85,6 +102,16 @@ final class Show implements AutoCloseable {
     /** Queues an action; false while the networks start. */
     boolean perform(Kind action) {
         return queue(() -> run.perform(action));
+    }
+
+    /** Queues a file for all members; false while the networks start. */
+    boolean sendFile() {
+        return queue(() -> run.sendFile());
+    }
+
+    /** Queues the end of its origin before the halfway time; false while the networks start. */
+    boolean killOrigin() {
+        return queue(() -> run.killOrigin());
     }
 
     /** Queues the start of new networks; false while the networks start. */

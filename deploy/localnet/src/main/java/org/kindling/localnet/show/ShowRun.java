@@ -5,9 +5,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +29,11 @@ import org.kindling.protocol.identity.Capsule;
 
 /** Networks that run side by side on a common clock, from their start until the next restart. */
 final class ShowRun implements AutoCloseable {
+    /** The names of the actions that are in no failure plan. */
+    static final String FILE = "file";
+
+    static final String KILL_ORIGIN = "kill-origin";
+
     private static final int NEWCOMERS = 3;
     /**
      * Outbound links of a peer. Rationale: the links are drawn, and those of a full mesh would hide everything else.
@@ -47,6 +55,15 @@ final class ShowRun implements AutoCloseable {
     private final Optional<Integer> firstAtHome;
     private int members;
     private String notice = "";
+    private int files;
+
+    /** The file whose origin is still to be killed. */
+    private volatile Optional<Sent> sent = Optional.empty();
+
+    /** The last line about the file of each network. */
+    private final Map<Design, String> told = new EnumMap<>(Design.class);
+
+    private record Sent(SampleFile file, double killSecond) {}
 
     /** Networks that are not started yet, in which members pay each other all the time. */
     ShowRun(NetworkPage.Plan plan, Facilities facilities, String host, Executor workers) {
@@ -66,6 +83,7 @@ final class ShowRun implements AutoCloseable {
                     .slot(plan.slot())
                     .tracker(design.hasTracker())
                     .limits(standard.withLinks(standard.links().withOutboundMax(LINKS)))
+                    .files(SampleFile.SETTINGS)
                     .facilities(facilities);
             firstAtHome.filter(first -> !isServer).ifPresentOrElse(builder::homes, () -> builder.host(host));
             LocalNetwork network = builder.build();
@@ -147,16 +165,71 @@ final class ShowRun implements AutoCloseable {
             return;
         }
         say("");
-        int running = living().size();
         List<Integer> chosen = chosen(action);
-        synchronized (this) {
-            events.add(new PageFrame.Event(name(action), chosen.size(), running, second()));
-        }
+        note(name(action), chosen.size());
+        inEach(network -> network.perform(action, chosen));
+    }
+
+    private synchronized void note(String action, int concerned) {
+        events.add(new PageFrame.Event(action, concerned, living().size(), second()));
+    }
+
+    private void inEach(Consumer<LiveNetwork> change) {
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         for (LiveNetwork network : networks) {
-            changes.add(CompletableFuture.runAsync(() -> perform(action, network, chosen), workers));
+            changes.add(CompletableFuture.runAsync(() -> perform(change, network), workers));
         }
         CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new)).join();
+    }
+
+    /** The first running member sends a new file to all others. It leaves the origins of all networks at one time. */
+    void sendFile() {
+        List<Integer> living = living();
+        if (living.size() < 2) {
+            say("a file needs two running members; restore them first");
+        } else if (files == SampleFile.COUNT_MAX) {
+            say("a network takes at most " + SampleFile.COUNT_MAX + " files here; restart to begin anew");
+        } else {
+            files++;
+            SampleFile file = SampleFile.random(living.get(0), living.size() - 1);
+            say("waiting for a block that lists the file");
+            Map<Design, Optional<String>> failures = new ConcurrentHashMap<>();
+            inEach(network -> failures.put(network.design(), network.list(file)));
+            say("");
+            sent = Optional.of(new Sent(file, second() + file.halfwaySeconds()));
+            inEach(network -> network.deliver(file, failures.getOrDefault(network.design(), Optional.empty())));
+            note(FILE, living.size() - 1);
+        }
+    }
+
+    /** Whether a server has sent half of all copies of the file, or would have by now if it ran. */
+    boolean isHalfway() {
+        return sent.filter(last -> second() >= last.killSecond()).isPresent()
+                && networks.stream().noneMatch(LiveNetwork::isServerBeforeHalfway);
+    }
+
+    /** Kills the origins of the last file, once. */
+    void killOrigin() {
+        Optional<Sent> last = sent;
+        sent = Optional.empty();
+        last.map(Sent::file).ifPresent(file -> {
+            note(KILL_ORIGIN, 1);
+            inEach(network -> network.killOrigin(file));
+        });
+    }
+
+    /** A line for each network in which the file has come further. Call this on one thread. */
+    List<String> fileNews() {
+        List<String> lines = new ArrayList<>();
+        for (LiveNetwork network : networks) {
+            network.fileState().ifPresent(state -> {
+                String line = network.design().shortName() + ": " + state.text();
+                if (!line.equals(told.put(network.design(), line))) {
+                    lines.add(line);
+                }
+            });
+        }
+        return lines;
     }
 
     /** The numbers of the members concerned, the same in all networks. */
@@ -202,9 +275,9 @@ final class ShowRun implements AutoCloseable {
                 .toList();
     }
 
-    private void perform(Kind action, LiveNetwork network, List<Integer> chosen) {
+    private void perform(Consumer<LiveNetwork> change, LiveNetwork network) {
         try {
-            network.perform(action, chosen);
+            change.accept(network);
         } catch (StartFailed e) {
             say(network.design().shortName() + ": " + e.getMessage());
         }

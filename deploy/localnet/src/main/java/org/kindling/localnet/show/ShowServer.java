@@ -12,9 +12,12 @@ import io.vertx.ext.web.RoutingContext;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.json.Json;
@@ -36,10 +39,13 @@ import org.kindling.tracker.gate.HostNames;
 final class ShowServer {
     private static final ConnectionLimiter.Limits LIMITS = ConnectionLimiter.Limits.standard();
     private static final int TOKEN_BYTES = 16;
-    private static final String RESTART = "restart";
 
     private final Vertx vertx;
     private final Show show;
+
+    /** The actions that are in no failure plan, by name; only the page's own networks have them. */
+    private final Map<String, BooleanSupplier> others = new LinkedHashMap<>();
+
     private final boolean isOpenToOthers;
     private final EventReaders readers;
     private final ConnectionLimiter connections =
@@ -55,6 +61,9 @@ final class ShowServer {
     private ShowServer(Vertx vertx, Context loop, Show show, HostNames names, String token, boolean isOpenToOthers) {
         this.vertx = vertx;
         this.show = show;
+        others.put(ShowRun.FILE, show::sendFile);
+        others.put(ShowRun.KILL_ORIGIN, show::killOrigin);
+        others.put("restart", show::restart);
         this.isOpenToOthers = isOpenToOthers;
         this.readers = new EventReaders(vertx, loop);
         Router router = router(new Gate(vertx, names, token, "the address that the command prints"));
@@ -141,13 +150,15 @@ final class ShowServer {
         Optional<Kind> action = Stream.of(Kind.values())
                 .filter(kind -> ShowRun.name(kind).equals(name))
                 .findFirst();
-        if (action.isEmpty() && !name.equals(RESTART)) {
+        BooleanSupplier other = others.get(name);
+        if (action.isEmpty() && other == null) {
             String names = Stream.of(Kind.values()).map(ShowRun::name).collect(Collectors.joining(", "));
-            Problem.notFound("actions are: " + names + ", " + RESTART).answer(context);
+            Problem.notFound("actions are: " + names + ", " + String.join(", ", others.keySet()))
+                    .answer(context);
         } else if (!action.map(show::offers).orElseGet(show::isRepeatable)) {
             new Problem(409, "not-offered", "Not offered", "only the networks of 'kindling show' have this action")
                     .answer(context);
-        } else if (action.map(show::perform).orElseGet(show::restart)) {
+        } else if (other == null ? show.perform(action.orElseThrow()) : other.getAsBoolean()) {
             answer(context, 202, "{}");
         } else {
             new Problem(409, "starting", "Not ready", "the networks are starting; try again in a moment")

@@ -43,6 +43,7 @@
    * @property {number} [validators]
    * @property {number} [linkedValidators] in the linked group with the most stake
    * @property {boolean} [hasQuorum] whether that group can make blocks final
+   * @property {Delivery} [file] the last one that was sent to all members
    */
   /** @typedef {{action: string, seconds: number, members: number, running: number}} ShowEvent */
   /** @typedef {{text: string, tone: 'good'|'accepting'|'bad'|''}} Verdict */
@@ -185,6 +186,7 @@
    */
   function verdicts(shown) {
     const past = pastEvents(), last = past.at(-1), cause = past.findLast(event => event.action !== 'restore');
+    if (isFileShown()) return shown.map(fileVerdict);
     if (cause?.action === 'double-spend') return shown.map(doubleSpendVerdict);
     if (last && ADDING.includes(last.action)) return shown.map(network => joinVerdict(network, last));
     const all = shown.map(shares);
@@ -239,15 +241,24 @@
 
   /**
    * @param {Network[]} shown
+   * @param {function(Network, number): string} causeOf a network with its index; empty if it has no trouble
    * @returns {string[]} a sentence for each cause of trouble, with the networks that have it
    */
-  function explanations(shown) {
+  function byCause(shown, causeOf) {
     const causes = new Map();
     shown.forEach((network, index) => {
-      const cause = trouble(network, shares(network, index));
+      const cause = causeOf(network, index);
       if (cause) causes.set(cause, [...causes.get(cause) || [], label(network)]);
     });
-    const sentences = [...causes].map(([cause, labels]) => names(labels) + ': ' + cause + '.');
+    return [...causes].map(([cause, labels]) => names(labels) + ': ' + cause + '.');
+  }
+
+  /**
+   * @param {Network[]} shown
+   * @returns {string[]} sentences about failed and late payments, and about a lying tracker
+   */
+  function explanations(shown) {
+    const sentences = byCause(shown, (network, index) => trouble(network, shares(network, index)));
     for (const network of shown) {
       if (!network.lying || !network.misled?.length) continue;
       sentences.push(label(network) + ': ' + counted(network.misled.length, 'member') + ' got false addresses, '

@@ -1,10 +1,14 @@
 package org.kindling.http;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.ext.web.RoutingContext;
 import java.net.SocketException;
 
@@ -31,6 +35,19 @@ public final class ApiHttp {
                 .setMaxInitialLineLength(LINE_BYTES_MAX)
                 .setHttp2ClearTextEnabled(false)
                 .setDecompressionSupported(false);
+    }
+
+    /**
+     * Gives one connection a larger buffer than {@link #SEND_BUFFER_BYTES}. Rationale: with that one, a long answer
+     * waits for delayed acknowledgements, and flows at 1.6 MB/s even on loopback.
+     */
+    public static void widen(HttpConnection connection, int sendBufferBytes) {
+        if (connection instanceof HttpServerConnection served) {
+            Channel channel = served.channelHandlerContext().channel();
+            if (channel.isActive()) {
+                channel.config().setOption(ChannelOption.SO_SNDBUF, sendBufferBytes);
+            }
+        }
     }
 
     /** Answers a request that cannot be parsed. Closes the connection, because the start of the next one is unknown. */

@@ -86,6 +86,7 @@ final class HttpTransport {
         HttpURLConnection connection =
                 connect("GET", target, 0, from == 0 ? Map.of() : Map.of("Range", "bytes=" + from + "-"), timeout);
         boolean isWriting = false;
+        boolean isWhole = false;
         try {
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_PARTIAL) {
@@ -106,10 +107,14 @@ final class HttpTransport {
                 throw new IOException("the answer is shorter than its Content-Length");
             }
             in.close();
+            isWhole = true;
             return Optional.empty();
         } catch (IOException e) {
-            connection.disconnect();
             throw isWriting ? e : unanswered(e);
+        } finally {
+            if (!isWhole) {
+                connection.disconnect();
+            }
         }
     }
 

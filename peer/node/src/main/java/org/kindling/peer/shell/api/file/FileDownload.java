@@ -25,6 +25,8 @@ final class FileDownload {
 
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int RECHECK_PIECES = 16;
+
     private final RoutingContext context;
     private final FileEntry entry;
     private final Source source;
@@ -73,7 +75,7 @@ final class FileDownload {
             ahead.add(source.pieces().apply(piece + ahead.size()));
         }
         ahead.remove()
-                .compose(bytes -> permission().map(bytes))
+                .compose(bytes -> permission(piece).map(bytes))
                 .compose(this::write)
                 .onFailure(done::fail)
                 .onSuccess(written -> {
@@ -85,8 +87,8 @@ final class FileDownload {
                 });
     }
 
-    private Future<?> permission() {
-        if (System.nanoTime() - checkedNanos < RECHECK_NANOS) {
+    private Future<?> permission(int piece) {
+        if (System.nanoTime() - checkedNanos < RECHECK_NANOS && (piece + 1) % RECHECK_PIECES != 0) {
             return Future.succeededFuture();
         }
         checkedNanos = System.nanoTime();

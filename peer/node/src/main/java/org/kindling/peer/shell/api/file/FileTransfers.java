@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.kindling.api.file.UploadAnswer;
+import org.kindling.http.ApiHttp;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.peer.boundary.file.FileReply;
@@ -46,16 +47,25 @@ public final class FileTransfers {
 
     /**
      * @param piecesAhead of one download
+     * @param sendBufferBytes of its connection; the larger, the faster a client must read to count as reading
      * @param bodyBytesMax of one upload
      */
-    public record Bounds(int transfersMax, int perClientMax, int piecesAhead, int bodyBytesMax) {
+    public record Bounds(int transfersMax, int perClientMax, int piecesAhead, int sendBufferBytes, int bodyBytesMax) {
 
         public static final Bounds OPERATOR = new Bounds(
-                /* transfersMax= */ 32, /* perClientMax= */ 32, /* piecesAhead= */ 8, UploadAnswer.BYTES_MAX);
+                /* transfersMax= */ 32,
+                /* perClientMax= */ 32,
+                /* piecesAhead= */ 8,
+                /* sendBufferBytes= */ 1 << 20,
+                UploadAnswer.BYTES_MAX);
 
         /** All wallets together leave a quarter of the reads of a peer to its operator. */
         public static final Bounds WALLETS = new Bounds(
-                /* transfersMax= */ 48, /* perClientMax= */ 4, /* piecesAhead= */ 2, UploadAnswer.PUBLIC_BYTES_MAX);
+                /* transfersMax= */ 48,
+                /* perClientMax= */ 4,
+                /* piecesAhead= */ 2,
+                /* sendBufferBytes= */ 64 << 10,
+                UploadAnswer.PUBLIC_BYTES_MAX);
     }
 
     /**
@@ -83,6 +93,7 @@ public final class FileTransfers {
     }
 
     public void download(RoutingContext context, Client client) {
+        ApiHttp.widen(context.request().connection(), bounds.sendBufferBytes());
         transfer(
                 context,
                 client,

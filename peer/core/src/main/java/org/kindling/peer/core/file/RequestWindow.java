@@ -13,12 +13,17 @@ final class RequestWindow {
     static final int BYTES_MAX = 4 << 20;
 
     /** The time that a slice may spend in queues. */
-    private static final long DELAY_MILLIS_MAX = 40;
+    private static final long DELAY_MILLIS_MAX = 75;
+
+    /** A queue delays every answer. A busy processor or a wireless link delays some, whatever the window. */
+    private static final int LATE_ANSWERS = 3;
 
     /** One block takes so long at 0.4 Mbit/s; a longer excess over a ping is a queue. */
     private static final long BLOCK_MILLIS_MAX = 300;
 
-    private static final int BYTES_MIN = 512;
+    /** In a round trip: two segments, as in RFC 6817. */
+    private static final int BYTES_MIN = 3_000;
+
     private static final long PAUSE_MILLIS_MAX = 3_000;
     private static final long MEMORY_MILLIS = 300_000;
     private static final int SLICES = 4;
@@ -33,6 +38,7 @@ final class RequestWindow {
     private long pauseEndMillis;
     private long reducedMillis;
     private long answeredMillis;
+    private int lateInARow;
 
     /** The shortest time of the last five to ten minutes. */
     private static final class Shortest {
@@ -91,9 +97,10 @@ final class RequestWindow {
         long idleMillis = (bytes < Content.BLOCK_BYTES / 2 ? ofShort : ofBlocks).add(tookMillis, nowMillis);
         idleMillis = idleMillis - BLOCK_MILLIS_MAX > pingMillis ? pingMillis + BLOCK_MILLIS_MAX : idleMillis;
         double load = (double) (tookMillis - idleMillis) / DELAY_MILLIS_MAX;
+        lateInARow = load > 1 ? Math.min(LATE_ANSWERS, lateInARow + 1) : 0;
         if (load <= 1 && wasUsed) {
             windowBytes = Math.min(BYTES_MAX, windowBytes + (1 - load) * Math.min(bytes, windowBytes) / 2);
-        } else if (load > 1 && requestedMillis >= reducedMillis) {
+        } else if (lateInARow == LATE_ANSWERS && requestedMillis >= reducedMillis) {
             windowBytes = Math.max(BYTES_MIN, REDUCTION * windowBytes);
             reducedMillis = nowMillis;
         }

@@ -19,9 +19,14 @@ public record ServerUse(ProcessHandle process) {
         return bytes("VmRSS:");
     }
 
+    /** The most resident memory since the process started, in bytes (VmHWM, proc(5)). */
+    public long peakBytes() throws IOException {
+        return bytes("VmHWM:");
+    }
+
     /**
-     * The part of it in bytes that is no file (RssAnon, proc(5)). Processes share pages of files, and the system can
-     * drop them.
+     * The part of resident memory in bytes that is no file (RssAnon, proc(5)). Processes share pages of files, and the
+     * system can drop them.
      */
     public long ownBytes() throws IOException {
         return bytes("RssAnon:");

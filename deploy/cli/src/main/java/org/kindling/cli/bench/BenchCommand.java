@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
             BenchPaymentsCommand.class,
             BenchFinalityCommand.class,
             BenchTrafficCommand.class,
+            BenchFilesCommand.class,
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
@@ -43,6 +44,7 @@ import picocli.CommandLine.Option;
             "  kindling bench throughput",
             "  kindling bench payments --connections 32",
             "  kindling bench propagation --peers 8",
+            "  kindling bench files --size 200MiB",
             "  kindling bench lab --peers 1000",
             "  kindling bench tracker --json"
         })

@@ -51,7 +51,8 @@ public final class StorageOption {
                 bytes("--file-reserve", reserve).orElse(FileSettings.STANDARD.reserveBytes()));
     }
 
-    private static OptionalLong bytes(String option, @Nullable String text) {
+    /** Empty without a text; fails if it is no size. */
+    public static OptionalLong bytes(String option, @Nullable String text) {
         if (text == null) {
             return OptionalLong.empty();
         }

@@ -1,6 +1,7 @@
 package org.kindling.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,11 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.json.Json;
+import org.kindling.bench.file.FilesBench;
 import org.kindling.bench.ledger.StallBench;
 import org.kindling.bench.ledger.StartupBench;
 import org.kindling.bench.ledger.StorageBench;
 import org.kindling.bench.network.MemoryBench;
 import org.kindling.bench.network.PropagationBench;
+import org.kindling.localnet.process.StartFailed;
 
 /** Every benchmark of peers runs to its end and prints figures; how good they are depends on the machine. */
 @Tag("processes")
@@ -67,6 +70,31 @@ final class PeerBenchesIT {
         assertThat(result.path("stalledToHealthy"))
                 .hasSize(4)
                 .allSatisfy(ratio -> assertThat(ratio.asDouble()).isPositive());
+    }
+
+    @Test
+    void filesAreTimedFromOnePeerToAnother() throws Exception {
+        FilesBench.Load load = new FilesBench.Load(/* fileBytes= */ 20_000, /* files= */ 3, /* rounds= */ 1);
+        FilesBench.Rivals none = new FilesBench.Rivals(Optional.empty(), Optional.empty());
+
+        JsonNode result =
+                new ObjectMapper().readTree(Json.write(new FilesBench(load, none, directory, message -> {}).run()));
+
+        assertThat(result.at("/kindling/seconds").asDouble()).isPositive();
+        assertThat(result.at("/kindling/addSeconds").asDouble()).isPositive();
+        assertThat(result.at("/kindling/receiverPeakMiB").asLong()).isPositive();
+        assertThat(result.has("libtorrent")).isFalse();
+    }
+
+    @Test
+    void aMissingProgramToCompareFilesWithIsNamed() {
+        FilesBench.Load load = new FilesBench.Load(/* fileBytes= */ 20_000, /* files= */ 1, /* rounds= */ 1);
+        String missing = directory.resolve("no-ipfs").toString();
+        FilesBench.Rivals rivals = new FilesBench.Rivals(Optional.empty(), Optional.of(missing));
+
+        assertThatThrownBy(() -> new FilesBench(load, rivals, directory, message -> {}).run())
+                .isInstanceOf(StartFailed.class)
+                .hasMessageContainingAll("--kubo must name", missing);
     }
 
     @Test

@@ -1,7 +1,7 @@
 // A program that uses the packed package; .ci/package compiles, bundles and runs it.
 import {Client, Key, KindlingError, Outbox, hex, keyOfWords, newWords, parseAmount, signedAsync} from 'kindling-client';
-import {decode, encode} from 'kindling-client';
-import type {Entry, Message, ProvenTransaction, Saved, Store, Unit} from 'kindling-client';
+import {decode, encode, files} from 'kindling-client';
+import type {Entry, Message, ProvenFile, ProvenTransaction, Saved, Store, Unit} from 'kindling-client';
 
 /** Only compiled. */
 export async function shop(saved: Saved, key: Key, store: Store, body: Message): Promise<Entry[]> {
@@ -15,6 +15,8 @@ export async function shop(saved: Saved, key: Key, store: Store, body: Message):
   decode(String('Charter'), encode('Charter', client.charter)).rules.voting.slotMillis satisfies number;
   client.charter.rules.voting.slotMillis satisfies number;
   await client.submit(body);
+  const file: ProvenFile = await files.add(client, new Blob(['text']), {name: 'a.txt', copies: 1});
+  (await files.get(client, file.id)) satisfies Uint8Array;
   // @ts-expect-error An amount is a number.
   await client.pay('address', '25.50');
   return store.read();

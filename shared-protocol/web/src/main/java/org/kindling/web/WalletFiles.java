@@ -21,12 +21,13 @@ public final class WalletFiles {
     private static final String OWN = PAGE + " wallet.css manifest.json icon.svg";
     private static final String WORKER = "worker.js";
     private static final String PACKAGE =
-            "addresses books bytes client codec curve errors index keys mail members messages outbox payloads peers"
-                    + " proofs requests schedules schema state text validators waiting wordlist words";
+            "addresses books bytes client codec curve errors file-records files index keys mail members messages outbox"
+                    + " payloads peers proofs requests schedules schema state text validators waiting wordlist words";
     private static final String WALLET =
-            "asking books chart cosign creation database decisions deeds documents dom fields handover home language"
-                    + " main migration more navigation origin pay receive recovery refusals repeats requests retry settings"
-                    + " sharing start statement storage succession tabs treasurer treasury wallet"
+            "asking attachments books chart contents cosign creation database decisions deeds documents dom fields files"
+                    + " handover home language main migration more navigation origin pay picker pictures receive"
+                    + " recovery refusals repeats requests retry settings sharing start statement storage succession"
+                    + " tabs treasurer treasury uploads wallet"
                     + " texts/de texts/en texts/es texts/fr";
 
     /** By path; the page loads its libraries from its own host. */

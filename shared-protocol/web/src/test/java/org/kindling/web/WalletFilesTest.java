@@ -58,6 +58,6 @@ class WalletFilesTest {
             }
         }
 
-        assertThat(sent.size()).isLessThan(210_000);
+        assertThat(sent.size()).isLessThan(240_000);
     }
 }

@@ -103,6 +103,11 @@ export class Client {
     return {fingerprint: this.fingerprint, peers: this.peers.all.map(peer => peer.url), charter, trust: this.#trust};
   }
 
+  /** The first key of the account for which {@link Client#send} signs; nothing without a key. */
+  get sender() {
+    return this.#options.account ?? this.#options.key?.publicKey;
+  }
+
   /** @param {Uint8Array} address */
   addressText(address) {
     return addressText(this.charter.rules.addressPrefix, address);

@@ -5,6 +5,8 @@ export {base64, fromBase64, fromHex, hashFile, hex} from './bytes.js';
 export {ACCOUNTS_MAX, Client, compareCursors} from './client.js';
 export {decode, encode} from './codec.js';
 export {KindlingError, check} from './errors.js';
+export * as fileRecords from './file-records.js';
+export * as files from './files.js';
 export {Key} from './keys.js';
 export {
   ROLES,
@@ -59,6 +61,9 @@ export {keyOfWords, newWords, parseWords} from './words.js';
 /** @typedef {import('./client.js').Options} Options */
 /** @typedef {import('./client.js').Saved} Saved */
 /** @typedef {import('./codec.js').Message} Message */
+/** @typedef {import('./file-records.js').FileEntry} FileEntry */
+/** @typedef {import('./file-records.js').FileRecord} FileRecord */
+/** @typedef {import('./files.js').ProvenFile} ProvenFile */
 /** @typedef {import('./members.js').Member} Member */
 /** @typedef {import('./outbox.js').Entry} Entry */
 /** @typedef {import('./outbox.js').SharedStore} SharedStore */

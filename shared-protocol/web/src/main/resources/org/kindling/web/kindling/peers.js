@@ -11,6 +11,7 @@ import {pause, unlessAborted, unreachable, within} from './waiting.js';
  * @property {Uint8Array} [account] the first key of a member's account for which the key signs
  * @property {import('./schema.js').Fields<'Credential'>} [credential] its use of an invitation, until it is a member
  */
+/** @typedef {Pick<RequestInit, 'method' | 'body'> & {headers?: Record<string, string>}} Sent the default is a GET */
 
 const PEERS_MAX = 16;
 const ATTEMPTS_MAX = 4;
@@ -49,11 +50,16 @@ function parsed(text) {
 /** @param {Response} response */
 const jsonOf = async response => parsed(await transferred(response.text()));
 
+/** @type {(body: object) => Sent} */
+const posted = body => ({method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)});
+
 /** One public listener. Nothing that it answers is verified here. */
 export class Peer {
   #identity;
-  /** @type {Promise<string> | undefined} */
-  #token;
+  /** By the path of their challenge. @type {Record<string, Promise<string>>} */
+  #tokens = {};
+  /** A community network wants a session only for files; a stranger who gets none still reads all else. */
+  #guardsFiles = false;
   /** The first key of the account for which the key signs, if the peer had to find that. @type {string | undefined} */
   account;
 
@@ -65,15 +71,26 @@ export class Peer {
 
   /** @type {(path: string, body?: object) => Promise<any>} */
   json(path, body) {
-    return within(ANSWER_MILLIS, async signal => jsonOf(await this.#request(path, body, signal)));
+    return within(ANSWER_MILLIS, async signal => jsonOf(await this.#request(path, body && posted(body), signal)));
   }
 
-  /** @param {string} path @param {number} [millis] how long the transfer may take */
-  bytes(path, millis = ANSWER_MILLIS) {
+  /**
+   * @param {string} path
+   * @param {number} [millis] how long the transfer may take
+   * @param {{from: number, to: number}} [range] without the byte at `to`
+   */
+  bytes(path, millis = ANSWER_MILLIS, range = undefined) {
     return within(millis, async signal => {
-      const response = await this.#request(path, undefined, signal);
+      const sent = range && {headers: {Range: `bytes=${range.from}-${range.to - 1}`}};
+      const response = await this.#request(path, sent, signal);
       return new Uint8Array(await transferred(response.arrayBuffer()));
     });
+  }
+
+  /** @type {(path: string, body: ArrayBuffer, millis: number) => Promise<any>} */
+  put(path, body, millis) {
+    const sent = {method: 'PUT', headers: {'Content-Type': 'application/octet-stream'}, body};
+    return within(millis, async signal => jsonOf(await this.#request(path, sent, signal)));
   }
 
   /**
@@ -108,23 +125,18 @@ export class Peer {
     }
   }
 
-  /** @type {(path: string, body: object | undefined, signal: AbortSignal) => Promise<Response>} */
-  async #request(path, body, signal) {
+  /** @type {(path: string, sent: Sent | undefined, signal: AbortSignal) => Promise<Response>} */
+  async #request(path, sent, signal) {
     for (let isRepeated = false; ; isRepeated = true) {
-      const token = (this.#token ??= within(ANSWER_MILLIS, limit => this.#signIn(limit)));
+      const session = this.#guardsFiles && path.startsWith('/v1/file') ? '/v1/session?for=files' : '/v1/session';
+      const token = (this.#tokens[session] ??= within(ANSWER_MILLIS, limit => this.#signIn(session, limit)));
       try {
-        return await this.#fetchPatiently(path, body, signal, await token);
+        return await this.#fetchPatiently(path, sent, signal, await token);
       } catch (error) {
         const isForgotten = error instanceof KindlingError && error.status === 401;
-        if (
-          this.#token === token &&
-          (isForgotten ||
-            (await token.then(
-              () => false,
-              () => true
-            )))
-        )
-          this.#token = undefined;
+        const used = await token.catch(() => undefined);
+        if (isForgotten && used === '') this.#guardsFiles = true;
+        if (this.#tokens[session] === token && (isForgotten || used === undefined)) delete this.#tokens[session];
         if (!isForgotten || isRepeated) throw error;
       }
     }
@@ -132,12 +144,12 @@ export class Peer {
 
   /**
    * A peer holds back its answer to a client that asks too much for a second, in which the allowance grows again.
-   * @type {(path: string, body: object | undefined, signal: AbortSignal, token: string) => Promise<Response>}
+   * @type {(path: string, sent: Sent | undefined, signal: AbortSignal, token: string) => Promise<Response>}
    */
-  async #fetchPatiently(path, body, signal, token) {
+  async #fetchPatiently(path, sent, signal, token) {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.#fetch(path, body, signal, token);
+        return await this.#fetch(path, sent, signal, token);
       } catch (error) {
         const isEarly = error instanceof KindlingError && error.code === 'too-many-requests';
         if (!isEarly || attempt === ATTEMPTS_MAX) throw error;
@@ -145,9 +157,9 @@ export class Peer {
     }
   }
 
-  /** @param {AbortSignal} signal */
-  async #signIn(signal) {
-    const {challenge} = await jsonOf(await this.#fetch('/v1/session', undefined, signal));
+  /** @param {string} path @param {AbortSignal} signal */
+  async #signIn(path, signal) {
+    const {challenge} = await jsonOf(await this.#fetch(path, undefined, signal));
     if (!challenge) return '';
     const {fingerprint, key, credential} = this.#identity;
     if (!key)
@@ -162,19 +174,19 @@ export class Peer {
       signature: hex(await key.signAsync(digest)),
       credential: credential && base64(encode('Credential', credential))
     };
-    const session = await jsonOf(await this.#fetch('/v1/session', request, signal));
+    const session = await jsonOf(await this.#fetch('/v1/session', posted(request), signal));
     this.account = session.account;
     return String(session.token);
   }
 
-  /** @type {(path: string, body: object | undefined, signal: AbortSignal, token?: string) => Promise<Response>} */
-  async #fetch(path, body, signal, token) {
+  /** @type {(path: string, sent: Sent | undefined, signal: AbortSignal, token?: string) => Promise<Response>} */
+  async #fetch(path, sent, signal, token) {
     const transfer = fetch(this.url + path, {
       signal,
       // Follows no redirect. With 'error', Node 20 forgets the signal at a garbage collection.
       redirect: 'manual',
-      headers: {...(token && {Authorization: `Bearer ${token}`}), ...(body && {'Content-Type': 'application/json'})},
-      ...(body && {method: 'POST', body: JSON.stringify(body)})
+      ...sent,
+      headers: {...(token && {Authorization: `Bearer ${token}`}), ...sent?.headers}
     });
     const response = await transferred(transfer);
     if (response.ok) return response;

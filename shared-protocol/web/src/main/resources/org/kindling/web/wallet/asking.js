@@ -16,6 +16,7 @@ import {
 } from './fields.js';
 import {t} from './language.js';
 import {sendOrPassOn} from './pay.js';
+import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
 import {requestsOf, serialOf, twinOf, wasAskedForDues, withUnsent} from './repeats.js';
 
@@ -40,11 +41,11 @@ const payers = (wallet, shares) => shares.map(share => wallet.label(addressOf(sh
 /**
  * @param {Wallet} wallet
  * @param {Uint8Array} account
- * @param {{shares: Fields<'Share'>[], purpose: Fields<'Purpose'>, schedule: Fields<'Schedule'>, bill?: number}} terms
+ * @param {Omit<Fields<'Ask'>, 'serial'> & {bill?: number, file?: import('./uploads.js').Chosen}} terms
  * @param {import('./repeats.js').Earlier[]} earlier requests of the account
  * @param {string} [leftOut] names
  */
-function askReview(wallet, account, {shares, purpose, schedule, bill}, earlier, leftOut) {
+function askReview(wallet, account, {shares, purpose, schedule, bill, file}, earlier, leftOut) {
   demand(shares.length, t('chooseSomebody'));
   const serial = payloads.newSerial();
   /** @param {Fields<'Share'>} share */
@@ -73,7 +74,8 @@ function askReview(wallet, account, {shares, purpose, schedule, bill}, earlier, 
       [t('leftOut'), leftOut],
       [t('yourShare'), own > 0 && wallet.amount(own)],
       ...purposeRows(purpose),
-      [schedule.months ? t('howOften') : t('payBy'), scheduleText(schedule)]
+      [schedule.months ? t('howOften') : t('payBy'), scheduleText(schedule)],
+      fileRow(file)
     ],
     notes: [
       again.length > 0 && p(t('askedBefore', {names: payers(wallet, again)}), 'bad'),
@@ -81,7 +83,7 @@ function askReview(wallet, account, {shares, purpose, schedule, bill}, earlier, 
     ],
     label: t('sendRequest'),
     action: async () => {
-      for (const ask of asks) await sendOrPassOn(wallet, ask, account);
+      for (const ask of asks) await sendOrPassOn(wallet, ask, account, {file});
     }
   });
 }
@@ -95,20 +97,20 @@ export function askScreen(wallet, account, isSplit) {
   const who = membersPart(wallet, t(isSplit ? 'among' : 'whoPays'), others, member => member.key === hex(account));
   const why = purposePart(wallet, isTreasury ? ['payment', 'dues', 'withdrawal', 'correction'] : ['payment']);
   const due = h('input', {type: 'date'});
+  const attachment = filePart(wallet);
   const review = async () => {
     const [units, keys] = [amount.read(), who.read().map(member => fromHex(member.key))];
     const shares = isSplit
       ? payloads.split(units, keys, addressOf(account))
       : keys.map(payer => ({payer, amount: units}));
     const terms = {shares, purpose: why.read(), schedule: schedules.once(due.value), bill: isSplit ? units : undefined};
-    open(askReview(wallet, account, terms, withUnsent(await requestsOf(wallet, account), wallet.stored.outbox)));
+    const earlier = withUnsent(await requestsOf(wallet, account), wallet.stored.outbox);
+    open(askReview(wallet, account, {...terms, file: await attachment.read()}, earlier));
   };
+  const fields = [...amount.content, ...why.content, field(t('optionalPayBy'), due)];
   return {
     title: t(isSplit ? 'splitBill' : 'askMembers'),
-    content: [
-      actingFor(wallet, account),
-      form(t('review'), review, ...amount.content, ...why.content, field(t('optionalPayBy'), due), ...who.content)
-    ]
+    content: [actingFor(wallet, account), form(t('review'), review, ...fields, ...who.content, ...attachment.content)]
   };
 }
 

@@ -1,5 +1,5 @@
 // What a transaction does, in the words of a member.
-import {addressOf, hex, movements, payloads, schedules, shownName} from '../kindling/index.js';
+import {addressOf, fileRecords, hex, movements, payloads, schedules, shownName} from '../kindling/index.js';
 import {day, t} from './language.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
@@ -17,6 +17,13 @@ export const KIND_WORDS = [
   t('kindWriteOff')
 ];
 const ANSWER_TEXTS = /** @type {const} */ (['otherEntry', 'agreedTo', 'declinedBy', 'withdrawnBy', 'stoppedOrder']);
+const FILE_TEXTS = /** @type {const} */ ({
+  add: 'addedFiles',
+  remove: 'removedFile',
+  restore: 'restoredFile',
+  erase: 'erasedFile'
+});
+const FILE_NAMES_MAX = 3;
 
 /** @param {Fields<'Purpose'>} purpose */
 export const purposeText = ({kind, category, reference}) =>
@@ -114,6 +121,12 @@ export function deed(wallet, body) {
     return {title: t('voteOf', {name: who(body.sender)}), note: text};
   }
   if (body.notarisation) return {title: t('notarised'), note: `SHA-256 ${hex(body.notarisation).slice(0, 16)}…`};
+  const record = fileRecords.recordIn(body);
+  if (record) {
+    const names = record.kind === 'add' ? record.files.map(file => file.name) : [];
+    const more = names.length > FILE_NAMES_MAX ? ['…'] : [];
+    return {title: t(FILE_TEXTS[record.kind]), note: [...names.slice(0, FILE_NAMES_MAX), ...more].join(', ')};
+  }
   if (body.join) return {title: t('joined')};
   if (body.rename) return {title: t('named', {name: shownName(body.rename.name)})};
   if (body.setKeys) return {title: t('keysSet'), note: wallet.isOwn(body.sender) ? '' : who(body.sender)};

@@ -1,8 +1,10 @@
 // Notarising files, and saving and checking proofs.
 import {proofPath} from '../kindling/client.js';
 import {TRUSTING_PERIOD_MILLIS, addressText, hashFile, hex, nameIn, verifyProof} from '../kindling/index.js';
+import {subjectsOf} from './attachments.js';
 import {details, wordsOf} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, folded, form, h, open, p} from './dom.js';
+import {filesPart} from './files.js';
 import {shownAmount, t, when} from './language.js';
 import {payBackButton, sendOrPassOn} from './pay.js';
 import {demand} from './refusals.js';
@@ -32,12 +34,15 @@ export function receiptScreen(wallet, {id, body, timeMillis}, name = id.slice(0,
       })
     );
   const {rows, isKnown} = details(body, wordsOf(wallet));
+  const attached = filesPart(wallet, subjectsOf({id, body}, wallet.account));
   return {
     title: t('receipt'),
+    onChange: attached.onChange,
     content: [
       facts([...rows.filter(([title]) => isKnown || title !== t('does')), [t('time'), when(timeMillis)]]),
       isKnown && button(t('saveProof'), save, 'main'),
       payBackButton(wallet, id, body),
+      ...attached.content,
       folded(
         t('details'),
         facts([

@@ -42,6 +42,20 @@ export const fill = (element, ...children) =>
     )
   );
 
+/**
+ * Draws a part anew only after its own change, so that no button is replaced under a finger.
+ * @type {(element: HTMLElement, draw: () => Child[]) => (state: unknown) => void}
+ */
+export function part(element, draw) {
+  let shown = '';
+  return state => {
+    if (JSON.stringify(state) === shown) return;
+    shown = JSON.stringify(state);
+    fill(element, ...draw());
+    element.hidden = !element.childElementCount;
+  };
+}
+
 /** @type {(text: string, style?: string) => HTMLElement} */
 export const p = (text, style = '') => h('p', {class: style}, text);
 

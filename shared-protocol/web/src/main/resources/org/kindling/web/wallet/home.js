@@ -1,8 +1,19 @@
 // The balance and the history.
-import {decode, fromBase64, fromHex, isBeingCancelled, isOpen, termsOf, transactionOf} from '../kindling/index.js';
+import {
+  decode,
+  fileRecords,
+  fromBase64,
+  fromHex,
+  isBeingCancelled,
+  isOpen,
+  termsOf,
+  transactionOf
+} from '../kindling/index.js';
+import {subjectsOf} from './attachments.js';
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
-import {button, confirmation, fill, h, open, p} from './dom.js';
+import {button, confirmation, fill, h, open, p, part} from './dom.js';
+import {fileLinks, uploadsPart} from './files.js';
 import {isBehindGap} from './handover.js';
 import {t, when} from './language.js';
 import {moreScreen} from './more.js';
@@ -84,6 +95,12 @@ const reportedLine = (wallet, {from, received, reference, time}) =>
     p(`${t('reported')} · ${when(Date.parse(time))}`, 'quiet')
   );
 
+/** The line of its payment shows such a file. @param {import('../kindling/schema.js').Fields<'Body'>} body */
+function isFreeAttachment(body) {
+  const record = fileRecords.recordIn(body);
+  return !body.fee && record?.kind === 'add' && Boolean(record.attachedTo);
+}
+
 /** @type {(wallet: Wallet) => {heading: string, amount: string, note: string}} */
 function ownBalance(wallet) {
   if (wallet.isTreasury(wallet.account)) return totals(wallet);
@@ -104,20 +121,6 @@ function waitingLines(wallet) {
       h('section', {class: 'card waits'}, h('h2', {}, t('waitsForYou')), h('ul', {class: 'list'}, ...lines)),
     wallet.stored.books?.isProposed && button(t('askedToBeTreasury'), adopt)
   ];
-}
-
-/**
- * Draws a part anew only after its own change, so that no button is replaced under a finger.
- * @type {(element: HTMLElement, draw: () => Child[]) => (state: unknown) => void}
- */
-function part(element, draw) {
-  let shown = '';
-  return state => {
-    if (JSON.stringify(state) === shown) return;
-    shown = JSON.stringify(state);
-    fill(element, ...draw());
-    element.hidden = !element.childElementCount;
-  };
 }
 
 /** @type {(wallet: Wallet) => {text: string, style: string}} */
@@ -156,6 +159,7 @@ export function homeScreen(wallet, onSwitch) {
   const toTreasury = button(t('treasury'), () => open(treasuryScreen(wallet)));
   const club = h('section', {}, total, toTreasury);
   const lines = h('ul', {class: 'list'});
+  const uploads = uploadsPart(wallet);
   const empty = p(t('nothingYet'), 'quiet');
   const older = button(t('showOlder'), () => wallet.loadOlder());
   const finalText = wallet.client.charter.rules.voting ? t('final') : t('recorded');
@@ -172,7 +176,10 @@ export function homeScreen(wallet, onSwitch) {
     state.className = style;
     const names = members.map(member => [member.name, member.role, member.isMachine]);
     const periods = [proven, books?.control?.standing].map(each => [each?.recoveryDue, each?.isRecovering]);
-    showWarning([periods, proven?.noticeDue, books?.isProposed, wallet.accounts, waiting(wallet), names]);
+    const attached = wallet.attachments.state;
+    showWarning([periods, proven?.noticeDue, books?.isProposed, wallet.accounts, waiting(wallet), names, attached]);
+    uploads.onChange();
+    const records = wallet.uploads.all.flatMap(upload => (upload.stage === 'record' ? [upload.ticket] : []));
     club.hidden = !wallet.treasury || !(wallet.signsForTreasury || wallet.isAdmin);
     if (!club.hidden) showTotal([books?.treasury]);
     club.className = club.hidden || total.hidden ? 'stack' : 'card stack club';
@@ -182,20 +189,22 @@ export function homeScreen(wallet, onSwitch) {
       outbox.map(entry => [entry.ticket, progress(wallet, entry), entry.id, entry.isHidden, entry.isCopied]),
       history.map(each => each.id),
       names,
-      [books?.treasury?.key, wallet.reported],
+      [books?.treasury?.key, wallet.reported, attached, records],
       !wallet.failure
     ]);
     older.hidden = !wallet.older;
     if (content === shown) return;
     shown = content;
-    const finalLines = history.map(each => {
+    const finalLines = history.flatMap(each => {
       const body = decode('Body', fromBase64(each.body));
+      if (isFreeAttachment(body)) return [];
       const receipt = button(
         `${finalText} · ${when(each.timeMillis)} ›`,
         () => open(receiptScreen(wallet, {...each, body})),
         'plain'
       );
-      return {millis: each.timeMillis, element: line(wallet, body, receipt)};
+      const links = fileLinks(wallet, subjectsOf({...each, body}, wallet.account).shown);
+      return {millis: each.timeMillis, element: line(wallet, body, receipt, ...links)};
     });
     const reported = wallet.reported
       .filter(each => !history.some(({id}) => id === each.id))
@@ -203,7 +212,8 @@ export function homeScreen(wallet, onSwitch) {
     fill(
       lines,
       ...outbox
-        .filter(entry => !entry.isHidden && !history.some(each => each.id === entry.id))
+        .filter(entry => !entry.isHidden && !records.includes(entry.ticket))
+        .filter(entry => !history.some(each => each.id === entry.id))
         .reverse()
         .map(entry => outboxLine(wallet, entry)),
       ...[...finalLines, ...reported].sort((a, b) => b.millis - a.millis).map(each => each.element)
@@ -219,6 +229,7 @@ export function homeScreen(wallet, onSwitch) {
       warning,
       club,
       h('h2', {}, t('history')),
+      uploads.element,
       lines,
       empty,
       older

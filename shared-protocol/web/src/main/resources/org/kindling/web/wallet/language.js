@@ -45,6 +45,12 @@ export const typedAmount = (unit, units) => amountNumber(unit, units).replace('.
 export const readAmount = (unit, text) =>
   parseAmount(unit, point === ',' ? text.replace(/[.,]/g, sign => (sign === '.' ? ',' : '.')) : text);
 
+/** @param {number} bytes */
+export function shownSize(bytes) {
+  const [unit, value] = bytes < 1e6 ? ['kilobyte', Math.ceil(bytes / 1e3)] : ['megabyte', Math.ceil(bytes / 1e5) / 10];
+  return value.toLocaleString(locale, {style: 'unit', unit}).replace(/\p{Cf}/gu, '').replace(' ', '\u00a0');
+}
+
 /** @param {number} millis */
 export const when = millis =>
   new Date(millis).toLocaleString(locale, {dateStyle: 'medium', timeStyle: 'short'}).replace(/\p{Cf}/gu, '');

@@ -3,6 +3,7 @@ import {decode, fromBase64, linkOf, linkText} from '../kindling/index.js';
 import {cosignScreen} from './cosign.js';
 import {checkScreen, notariseScreen} from './documents.js';
 import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
+import {documentsScreen} from './files.js';
 import {t} from './language.js';
 import {accountScreen, recoveryScreen} from './recovery.js';
 import {demand} from './refusals.js';
@@ -14,6 +15,7 @@ import {statementScreen} from './statement.js';
 import * as storage from './storage.js';
 import {treasurerScreen} from './treasurer.js';
 import {totals} from './treasury.js';
+import {dropUnneeded} from './uploads.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -54,6 +56,7 @@ export function moreScreen(wallet, onSwitch) {
       hasMembers && button(t('requestsAndBills'), () => showRequests(false)),
       hasMembers && button(t('orders'), () => showRequests(true)),
       hasBooks && button(t('statement'), async () => open(await statementScreen(wallet, false))),
+      button(t('documents'), () => open(documentsScreen(wallet))),
       button(t('notariseFile'), () => open(notariseScreen(wallet))),
       button(t('checkProof'), () => open(checkScreen(wallet.fingerprint))),
       button(t('cosign'), () => open(cosignScreen(wallet))),
@@ -103,6 +106,7 @@ function forgetScreen(wallet, onSwitch) {
     demand(wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`), t('notLastWord'));
     wallet.close();
     await storage.forget(wallet.fingerprint);
+    await dropUnneeded();
     onSwitch();
   };
   return {

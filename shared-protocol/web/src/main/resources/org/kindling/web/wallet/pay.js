@@ -21,6 +21,7 @@ import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p} fr
 import {actingFor, creditNote, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
 import {goHome} from './navigation.js';
+import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
 import {repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
@@ -28,6 +29,7 @@ import {scanner, shared} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
+/** @typedef {import('./uploads.js').Chosen} Chosen */
 /** @import {Fields} from '../kindling/schema.js' */
 /** @import {Signable} from '../kindling/messages.js' */
 
@@ -41,6 +43,7 @@ export function payScreen(wallet, request) {
   const reference = h('input', {autocomplete: 'off'});
   const suggestions = h('div', {class: 'row chips'});
   const more = p(t('moreNames'), 'quiet');
+  const attachment = filePart(wallet);
   let isRequested = false;
   /** The payee of a request, and the text that stands for it in the field. */
   let requested = {address: '', shown: ''};
@@ -96,7 +99,8 @@ export function payScreen(wallet, request) {
     const text = wallet.has('references') ? checkedReference(reference.value) : '';
     const order = {to: wallet.client.parseAddress(address), amount: units, reference: text, isRequested};
     const isShared = wallet.signersNeeded(wallet.account) > 1;
-    open(confirmScreen(wallet, order, isShared ? await requestsOf(wallet, wallet.account) : []));
+    const requests = isShared ? await requestsOf(wallet, wallet.account) : [];
+    open(confirmScreen(wallet, order, requests, await attachment.read()));
   };
   to.addEventListener('input', () => {
     if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
@@ -117,7 +121,8 @@ export function payScreen(wallet, request) {
         more,
         field(unit.symbol ? t('amountIn', {unit: unit.symbol}) : t('amount'), amount),
         wallet.has('references') &&
-          field(t(wallet.stored.books?.privateDebts ? 'optionalReference' : 'publicReference'), reference)
+          field(t(wallet.stored.books?.privateDebts ? 'optionalReference' : 'publicReference'), reference),
+        ...attachment.content
       )
     ]
   };
@@ -127,9 +132,10 @@ export function payScreen(wallet, request) {
  * @param {Wallet} wallet
  * @param {import('./repeats.js').Order} order
  * @param {import('../kindling/requests.js').ProvenRequest[]} requests of the account
+ * @param {Chosen} [file]
  * @returns {Screen}
  */
-function confirmScreen(wallet, order, requests) {
+function confirmScreen(wallet, order, requests, file) {
   const {to, amount, reference} = order;
   const address = wallet.client.addressText(to);
   const {feePerKibMin, membership} = wallet.client.charter.rules;
@@ -141,7 +147,8 @@ function confirmScreen(wallet, order, requests) {
       : member.isMachine && 'toMachine';
   const warning = h('p', {class: 'bad', role: 'alert'});
   const offer = h('div', {class: 'stack'});
-  const pay = confirmation('', () => sendOrPassOn(wallet, {transfer: {payments: [{to, amount}], reference}}));
+  const transfer = {payments: [{to, amount}], reference};
+  const pay = confirmation('', () => sendOrPassOn(wallet, {transfer}, wallet.account, {file}));
   // Another tab may pay the same while this screen is open.
   const onChange = () => {
     const {text = '', waiting} = repetition(wallet, wallet.account, order, requests) ?? {};
@@ -161,6 +168,7 @@ function confirmScreen(wallet, order, requests) {
         [t('to'), member && wallet.label(to)],
         [t('address'), !member?.isMachine && !wallet.isKnownByName(address) && address],
         [t('reference'), reference],
+        fileRow(file),
         [t('fee'), feePerKibMin > 0 && wallet.amount(feePerKibMin)]
       ]),
       doubt && p(t(doubt), 'bad'),
@@ -208,8 +216,11 @@ export function payBackButton(wallet, id, body) {
  * @param {object} [options]
  * @param {boolean} [options.needsText] whether the ledger takes no vote for it
  * @param {string} [options.alreadySent] tells the reader of the text what has not waited for it
+ * @param {Chosen} [options.file] to attach; a text takes none along
  */
-export async function sendOrPassOn(wallet, payload, account = wallet.account, {needsText = false, alreadySent} = {}) {
+export async function sendOrPassOn(wallet, payload, account = wallet.account, {needsText, alreadySent, file} = {}) {
+  /** @type {(part: Partial<Fields<'Body'>>, sender: Uint8Array) => Promise<void>} */
+  const send = (part, sender) => (file ? wallet.uploads.sendWith(part, sender, file) : wallet.send(part, sender));
   const {client, stored} = wallet;
   const mayBeShared = stored.proven?.hasSigners || !wallet.isOwn(account);
   const draft = () => client.draft(payload, account);
@@ -224,11 +235,11 @@ export async function sendOrPassOn(wallet, payload, account = wallet.account, {n
     const votes = parts.flatMap(part => payloads.cosign(account, part, ended.length) ?? []);
     // A vote can wait for a connection; a text needs the nonce now.
     if (!canVote || votes.length < parts.length) {
-      return signAndPassOn(wallet, {body: body || (await draft())}, alreadySent);
+      return signAndPassOn(wallet, {body: body || (await draft())}, file ? t('attachLater') : alreadySent);
     }
-    for (const vote of votes) await wallet.send(vote, wallet.key.publicKey);
+    for (const vote of votes) await send(vote, wallet.key.publicKey);
   } else {
-    for (const part of parts) await wallet.send(part, account);
+    for (const part of parts) await send(part, account);
   }
   return goHome();
 }

@@ -8,7 +8,7 @@ export const CODES = {
   stale: 'stale no-final-state no-certificate',
   busy:
     'busy too-fast too-slow too-many-requests too-many-connections too-many-readers too-many-unsettled ' +
-    'mempool-full undecided',
+    'mempool-full undecided too-many-transfers not-yet',
   catchingUp: 'syncing indexing history-missing incomplete ledger-behind inheritance-open',
   outOfOrder: 'stopped paused isolated storage-failed block-damaged our-mistake untrusted-proxy session challenge',
   misdirected: 'misdirected',
@@ -17,7 +17,7 @@ export const CODES = {
   oldProof: 'unproven-administrator',
   trustExpired: 'expired',
   otherNetwork: 'other-network transaction-of-another-network',
-  unreadable: 'unreadable not-canonical too-many-items too-large',
+  unreadable: 'unreadable not-canonical too-many-items too-large file-too-large',
   badLink: 'bad-link no-invitation',
   badRequest: 'bad-request',
   badWords: 'bad-words',
@@ -28,6 +28,7 @@ export const CODES = {
   unknownMember: 'unknown-member',
   ambiguousMember: 'ambiguous-member',
   toFormer: 'former-member',
+  closed: 'aborted',
   notMember: 'not-a-member no-key',
   alreadyMember: 'already-a-member',
   invitationUsed: 'invitation-used-up',
@@ -44,7 +45,7 @@ export const CODES = {
   notInRules: 'rules-too-old membership-unknown no-finality not-private not-inherited not-awaited bad-uses',
   recoveryNotChosen: 'recovery-not-chosen',
   approvalsMissing: 'approvals-missing',
-  changedSince: 'member-changed-since keys-changed-since',
+  changedSince: 'member-changed-since keys-changed-since file-unchanged',
   decisionWaits: 'already-waiting decision-waits decision-contradicted',
   adminsTooFew: 'admins-too-few',
   noticeNeeded: 'notice-needed',
@@ -65,7 +66,16 @@ export const CODES = {
   noSuchDebt: 'no-such-debt',
   noAccess: 'no-access',
   signerRemoved: 'signer-removed',
-  keptPrivate: 'private-debts'
+  keptPrivate: 'private-debts',
+  noFiles: 'no-files',
+  notStoring: 'not-storing',
+  shareFull: 'share-full',
+  noRoom: 'quota-full disk-full disk-failed',
+  badFile: 'bad-file',
+  forgedFile: 'forged-file wrong-content',
+  fileAway: 'file-unavailable',
+  fileGone: 'unknown-file erased-file',
+  removedByAdmin: 'file-imposed'
 };
 
 /** A failure whose message is in the member's language already. */

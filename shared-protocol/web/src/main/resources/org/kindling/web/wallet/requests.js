@@ -17,6 +17,7 @@ import {askScreen, orderScreen, overlapNote} from './asking.js';
 import {purposeRows, purposeText, scheduleText, termsText} from './deeds.js';
 import {button, confirmation, facts, folded, h, open, p} from './dom.js';
 import {actingFor, creditNote, reviewScreen} from './fields.js';
+import {fileLinks, filesPart} from './files.js';
 import {day, t} from './language.js';
 import {sendOrPassOn} from './pay.js';
 import {demand} from './refusals.js';
@@ -75,7 +76,8 @@ export function requestLine(wallet, request, account) {
     h('strong', {}, title),
     h('strong', {}, wallet.amount(amount)),
     note && p(note),
-    button(`${state} ›`, show, request.arrears ? 'plain bad' : 'plain')
+    button(`${state} ›`, show, request.arrears ? 'plain bad' : 'plain'),
+    ...fileLinks(wallet, [request.id])
   );
 }
 
@@ -144,8 +146,10 @@ async function requestScreen(wallet, request, account) {
     : isOrder
       ? t('agree')
       : t('payAmount', {amount: wallet.amount(amount)});
+  const attached = filesPart(wallet, {shown: [request.id], attachable: [request.id]});
   return {
     title: t(payloads.KINDS[purpose.kind] === 'dues' ? 'kindDues' : isOrder ? 'order' : 'request'),
+    onChange: attached.onChange,
     content: [
       actingFor(wallet, account),
       p(wallet.amount(amount), 'amount'),
@@ -167,7 +171,8 @@ async function requestScreen(wallet, request, account) {
       (mustAnswer || (isPayer && !isOrder && state === 'active')) && ending('decline', t('decline')),
       !isPayer && (arrears > 0 || isUnanswered(request)) && button(t('remind'), remind, 'main'),
       isOrder && state === 'active' && ending('stop', t('stop'), t('arrearsStay')),
-      !isPayer && isAlive(request) && ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due))
+      !isPayer && isAlive(request) && ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due)),
+      ...attached.content
     ]
   };
 }
@@ -184,6 +189,8 @@ export async function requestsScreen(wallet, account, areOrders) {
     listRequests(client, client.addressText(addressOf(account)), {only}),
     wallet.loadMembers()
   ]);
+  // The screen of a request says why its files are missing.
+  await wallet.attachments.load(all.map(request => request.id)).catch(() => undefined);
   /** @param {ProvenRequest[]} some */
   const list = some => h('ul', {class: 'list'}, ...some.map(request => requestLine(wallet, request, account)));
   /** @type {(title: string, some: ProvenRequest[]) => import('./dom.js').Child[]} */

@@ -4,6 +4,8 @@ import {t} from './language.js';
 import {demand} from './refusals.js';
 
 const QR_CHARACTERS_MAX = 1_500;
+/** Time enough to answer where a download is to be saved. */
+const URL_MILLIS = 300_000;
 const platform = /** @type {any} */ (globalThis);
 
 /** The URL of this page. */
@@ -69,8 +71,18 @@ export const scanner = onText =>
     await onText(found.rawValue);
   });
 
+/**
+ * The only source of blob URLs. They have the origin of the wallet, and a browser opens none of this type as a page.
+ * @param {BlobPart} content
+ */
+export function inertUrl(content) {
+  const url = URL.createObjectURL(new Blob([content], {type: 'application/octet-stream'}));
+  setTimeout(() => URL.revokeObjectURL(url), URL_MILLIS);
+  return url;
+}
+
 /** @type {(name: string, content: string | Uint8Array) => void} */
 export function download(name, content) {
-  const href = URL.createObjectURL(new Blob([typeof content === 'string' ? content : Uint8Array.from(content)]));
+  const href = inertUrl(typeof content === 'string' ? content : Uint8Array.from(content));
   h('a', {href, download: name}).click();
 }

@@ -4,14 +4,19 @@ import {pause} from '../kindling/waiting.js';
 import {chart} from './chart.js';
 import {KIND_WORDS} from './deeds.js';
 import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
+import {fileLinks} from './files.js';
 import {day, hasDecimalComma, t} from './language.js';
-import {Refusal, hasCode} from './refusals.js';
+import {Refusal, hasCode, sentence} from './refusals.js';
 import {download} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
 /** @typedef {{address: string, name?: string}} Party */
 /** @typedef {{kind: string, category?: string, amount: number, change: number}} Sum */
+/**
+ * @typedef {Sum & {id: string, request?: string, date: string, from?: Party, to?: Party, balance: number,
+ *     reference?: string, receipts?: unknown[]}} Row
+ */
 /**
  * @typedef {object} Statement the answer of `/v1/statement`
  * @property {string} scope
@@ -20,7 +25,7 @@ import {download} from './sharing.js';
  * @property {string} [asOf]
  * @property {number} opening
  * @property {number} closing
- * @property {(Sum & {date: string, from?: Party, to?: Party, balance: number, reference?: string})[]} rows
+ * @property {Row[]} rows
  * @property {Sum[]} sums
  * @property {import('./chart.js').Month[]} months
  * @property {{account: Party, opening: number, closing: number}[]} [members]
@@ -97,11 +102,18 @@ async function yearScreen(wallet, isClub, year) {
       if (!hasCode(error, 'contains-secret')) throw error;
       fill(withSecret, p(t('proofHasSecret'), 'bad'), button(t('save'), save('proof', `${proofPath}&secret=true`)));
     });
+  /** @param {Row} row */
+  const subjectsOf = ({id, request, receipts}) => (receipts?.length ? [id, ...(request ? [request] : [])] : []);
+  const withoutFiles = await wallet.attachments.load(rows.flatMap(subjectsOf)).then(
+    () => '',
+    error => `${t('filesMissing')} ${sentence(error)}`
+  );
   const lines = rows.map(row => {
     const other = row.from?.address === wallet.address ? row.to : row.from;
     const parties = isClub ? t('fromTo', {from: who(row.from), to: who(row.to)}) : who(other);
     const note = [day(row.date), kindText(row), row.reference].filter(Boolean).join(' · ');
-    return [h('div', {}, parties, p(note, 'quiet')), change(row), number(row.balance)];
+    const links = fileLinks(wallet, subjectsOf(row));
+    return [h('div', {}, parties, p(note, 'quiet'), ...links), change(row), number(row.balance)];
   });
   const balances = members.map(each => [who(each.account), number(each.opening), number(each.closing)]);
   const parts = [
@@ -140,6 +152,7 @@ async function yearScreen(wallet, isClub, year) {
         sums.map(sum => [kindText(sum), change(sum)])
       ),
       ...parts,
+      withoutFiles && p(withoutFiles, 'bad'),
       p(t(isClub ? 'clubStatementHow' : 'reported'), 'quiet'),
       isClub && folded(t('fingerprint'), p(wallet.fingerprint, 'code'))
     ]

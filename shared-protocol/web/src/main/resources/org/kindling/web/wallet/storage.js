@@ -30,6 +30,7 @@ import {transact} from './database.js';
  * @property {import('../kindling/requests.js').ProvenRequest[]} [requests] what its accounts may still have to pay
  * @property {boolean} [needsLink] whether the trusted validators no longer lead to the present ones
  * @property {import('./handover.js').Entry[]} outbox
+ * @property {import('./uploads.js').Upload[]} [uploads] files that no peer has whole yet
  * @property {{id: string, cursor: string, timeMillis: number, body: string}[]} history proven, newest first
  * @property {import('../kindling/members.js').Member[]} members proven; also former ones
  * @property {string[]} invitations links that this administrator has made

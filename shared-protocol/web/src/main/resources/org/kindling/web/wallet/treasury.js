@@ -8,6 +8,7 @@ import {button, fill, folded, form, h, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
 import {sendOrPassOn} from './pay.js';
+import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
 import {repetition, requestsOf} from './repeats.js';
 import {isAlive, requestLine, requestsScreen, waitingButton} from './requests.js';
@@ -94,6 +95,7 @@ export function bookingScreen(wallet, kind, member) {
   const debt = kind === 'write-off' && member?.debt;
   const amount = amountPart(wallet, t('amount'), debt ? typedAmount(wallet.client.unit, debt) : '');
   const why = purposePart(wallet, [kind]);
+  const attachment = filePart(wallet);
   const review = async () => {
     const payment = {to: wallet.client.parseAddress(who.read().address), amount: amount.read()};
     const purpose = why.read();
@@ -101,14 +103,15 @@ export function bookingScreen(wallet, kind, member) {
     demand(payment.amount <= most, t('owesOnly', {amount: wallet.amount(Math.min(most, payment.amount))}));
     const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
     const {text, waiting} = repetition(wallet, account, {...payment, reference: purpose.reference}, requests) ?? {};
+    const file = await attachment.read();
     open(
       reviewScreen(wallet, {
         account,
         units: payment.amount,
-        rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose)],
+        rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose), fileRow(file)],
         notes: [text && p(text, 'bad'), waiting && waitingButton(wallet, waiting)],
         label: t('book'),
-        action: () => sendOrPassOn(wallet, payloads.booking([payment], purpose), account)
+        action: () => sendOrPassOn(wallet, payloads.booking([payment], purpose), account, {file})
       })
     );
   };
@@ -119,7 +122,7 @@ export function bookingScreen(wallet, kind, member) {
     content: [
       actingFor(wallet, account),
       p(t(hints[kind])),
-      form(t('review'), review, ...who.content, ...amount.content, ...why.content)
+      form(t('review'), review, ...who.content, ...amount.content, ...why.content, ...attachment.content)
     ]
   };
 }

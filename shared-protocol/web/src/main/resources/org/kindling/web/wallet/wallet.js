@@ -1,5 +1,6 @@
 // The wallet of one network: keeps what is stored in step with the ledger.
 import {standingEntries, standingIn} from '../kindling/books.js';
+import {random} from '../kindling/bytes.js';
 import {
   Client,
   Key,
@@ -26,6 +27,7 @@ import {
   transactionOf
 } from '../kindling/index.js';
 import {hasFeature, stateOf} from '../kindling/state.js';
+import {Attachments} from './attachments.js';
 import {loadBooks} from './books.js';
 import {codeOf, isLive, keptPinned, pinned} from './handover.js';
 import {readAmount, shownAmount, t, typedAmount} from './language.js';
@@ -34,6 +36,7 @@ import {originFirst} from './origin.js';
 import {Refusal, demand, hasCode} from './refusals.js';
 import * as storage from './storage.js';
 import {whileChosen} from './tabs.js';
+import {Uploads} from './uploads.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('../kindling/proofs.js').ProvenTransaction} ProvenTransaction */
@@ -84,9 +87,20 @@ export class Wallet {
       {key: this.key, account: this.account, credential, timeoutMillis: 0}
     );
     this.address = this.client.addressText(addressOf(this.account));
-    this.outbox = new Outbox(this.client, this.key, {
+    this.outbox = this.#outboxWith(() => ({}));
+    this.attachments = new Attachments(this);
+    this.uploads = new Uploads(this, this.#stop.signal, onChange);
+  }
+
+  /** @param {(stored: storage.Stored) => Partial<storage.Stored> | undefined} along without it, nothing changes */
+  #outboxWith(along) {
+    return new Outbox(this.client, this.key, {
       read: () => this.stored.outbox,
-      update: change => this.store(({outbox}) => ({outbox: keptPinned(change(outbox))}))
+      update: change =>
+        this.store(stored => {
+          const more = along(stored);
+          return more ? {...more, outbox: keptPinned(change(stored.outbox))} : {};
+        })
     });
   }
 
@@ -257,9 +271,16 @@ export class Wallet {
     );
   }
 
-  /** @param {Partial<Fields<'Body'>>} payload @param {Uint8Array} [sender] */
-  async send(payload, sender = this.account) {
-    await this.outbox.add(payload, sender, undefined, this.#finalNonce(this.stored, hex(sender)));
+  /**
+   * @param {Partial<Fields<'Body'>>} payload
+   * @param {Uint8Array} [sender]
+   * @param {(stored: storage.Stored, ticket: string) => Partial<storage.Stored> | undefined} [along] stored with the
+   *     entry in one transaction; if it gives nothing, nothing is sent
+   */
+  async send(payload, sender = this.account, along = () => ({})) {
+    const ticket = hex(random(8));
+    const outbox = this.#outboxWith(stored => along(stored, ticket));
+    await outbox.add(payload, sender, ticket, this.#finalNonce(this.stored, hex(sender)));
     this.refresh();
   }
 
@@ -278,6 +299,11 @@ export class Wallet {
   async loadOlder() {
     this.#earlier = [...this.history, ...(await this.#page(this.older))];
     this.#onChange();
+    this.#loadAttachments();
+  }
+
+  #loadAttachments() {
+    this.attachments.refresh(() => this.#stop.signal.aborted || this.#onChange());
   }
 
   close() {
@@ -301,6 +327,9 @@ export class Wallet {
       }
       if (!signal.aborted) this.#onChange();
       if (signal.aborted) return;
+      // Not awaited: no payment waits for a file.
+      this.uploads.advance();
+      if (!this.failure) this.#loadAttachments();
       const isBusy = this.stored.outbox.some(isOpen);
       const millis = this.failure ? RETRY_MILLIS : isBusy ? BUSY_MILLIS : QUIET_MILLIS;
       if (!this.#isDue) {
@@ -347,6 +376,8 @@ export class Wallet {
       await this.outbox.flush(async transaction => {
         // Otherwise the request would wait again for a moment.
         if (transaction.body.answer ?? transaction.body.cosign) await this.#loadBooks();
+        if (transaction.body.inscription) this.attachments.expire();
+        await this.uploads.onFinal(transaction);
         await this.#keep([transaction]);
       });
     } catch (error) {

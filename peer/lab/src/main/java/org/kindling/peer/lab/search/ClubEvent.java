@@ -25,6 +25,7 @@ public record ClubEvent(Kind kind, int machine) {
 
     private static final List<Kind> GENERAL = List.copyOf(EnumSet.range(Kind.SLEEP, Kind.HEAL));
     private static final List<Kind> OF_BOOKS = List.copyOf(EnumSet.range(Kind.ADOPT, Kind.OBJECT));
+ private static final List<Kind> OF_FILES = List.copyOf(EnumSet.range(Kind.ADD_FILE, Kind.POWER_CUT));
 
     /** What can happen. A command is given at the next machine that runs, if the named one does not. */
     public enum Kind {
@@ -102,7 +103,24 @@ public record ClubEvent(Kind kind, int machine) {
         /** Validators can be excluded only after 20 seconds. */
         CHOOSE_STALL(FOUNDER),
         /** An owner objects to a recovery while all other machines sleep until after its delay. */
-        OBJECT(SECOND);
+        OBJECT(SECOND),
+
+        /** A member lists and uploads a new file, or a known one again. */
+        ADD_FILE(FOUNDER),
+
+        /** The owner, an administrator or another member does so; the same for the next two. */
+        REMOVE_FILE(FOUNDER),
+        RESTORE_FILE(FOUNDER),
+        ERASE_FILE(FOUNDER),
+
+        /** A stored file rots, or the folder of files is deleted. */
+        ROT(SECOND),
+
+        /** The disk has no room for files, or has it again. */
+        FILL_DISK(SECOND),
+
+        /** A machine loses power while a file spreads, and starts again. */
+        POWER_CUT(FOUNDER);
 
         private final int usualMachine;
 
@@ -123,8 +141,14 @@ public record ClubEvent(Kind kind, int machine) {
         return new ClubEvent(OF_BOOKS.get(random.nextInt(OF_BOOKS.size())), random.nextInt(MACHINES_MAX));
     }
 
-    boolean isOfBooks() {
-        return OF_BOOKS.contains(kind);
+    /** Any operation or fault of files at any machine. */
+    static ClubEvent drawOfFiles(SplittableRandom random) {
+        return new ClubEvent(OF_FILES.get(random.nextInt(OF_FILES.size())), random.nextInt(MACHINES_MAX));
+    }
+
+    /** Whether it concerns neither the books nor files. */
+    boolean isGeneral() {
+        return GENERAL.contains(kind);
     }
 
     /** Any other event at any machine. Rationale for more of {@code heal}: most commands would meet a stall. */

@@ -25,5 +25,8 @@ public enum ClubProperty {
     /** No request or period is paid twice, due ones are collected, no limit is exceeded, and each balance is right. */
     BOOKS,
     /** A timely objection outlasts sleeping validators, and a recovery without one ends in a network that runs. */
-    OBJECTION
+    OBJECTION,
+
+    /** Files have the state that their records give them, are copied and counted truly, and are erased on time. */
+    FILES
 }

@@ -56,13 +56,15 @@ public final class ClubSearch {
     /**
      * The random history of this seed, with one of these sizes and stall rules.
      *
-     * @param length its events, besides an operation of the books before two of three of them
+     * @param length its events, besides an operation of the books before two of three; one of files follows a quarter
+     *     of all
      */
     public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
         SplittableRandom random = new RandomStreams(seed).stream("history");
         SplittableRandom books = new RandomStreams(seed).stream("operations");
-        return new ClubHistory(
-                validators.get(random.nextInt(validators.size())),
+        SplittableRandom files = new RandomStreams(seed).stream("operations of files");
+ return new ClubHistory(
+ validators.get(random.nextInt(validators.size())),
                 stalls.get(random.nextInt(stalls.size())),
                 seed,
                 Stream.generate(() -> ClubEvent.draw(random))
@@ -70,7 +72,8 @@ public final class ClubSearch {
                         .flatMap(event -> books.nextInt(3) > 0
                                 ? Stream.of(ClubEvent.drawOfBooks(books), event)
                                 : Stream.of(event))
-                        .toList());
+ .flatMap(event -> files.nextInt(4) == 0 ? Stream.of(event, ClubEvent.drawOfFiles(files)) : Stream.of(event))
+ .toList());
     }
 
     /** Runs one history on this thread. */

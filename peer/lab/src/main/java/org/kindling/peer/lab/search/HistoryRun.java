@@ -26,6 +26,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.membership.MemberRole;
 
 /** Runs one history: its events, then the end of all outages, and silence. */
@@ -62,6 +63,7 @@ final class HistoryRun {
     private final ClubOperator operator;
     private final Verifiers verifiers;
     private final BooksCheck books;
+ private final FilesCheck files;
 
     HistoryRun(ClubHistory history) {
         Founding founding = new Founding(history.validators(), history.stall());
@@ -74,8 +76,9 @@ final class HistoryRun {
         this.operator = new ClubOperator(club, commands, finals);
         this.verifiers = new Verifiers(club);
         this.books = new BooksCheck(club, submissions, commands, finals);
-        club.simulation().addListener(submissions);
-        club.simulation().addListener(finals);
+        this.files = new FilesCheck(club, submissions);
+ club.simulation().addListener(submissions);
+ club.simulation().addListener(finals);
         club.machines()
                 .forEach(machine -> machine.disk().restore(founded.disks().get(machine.index())));
     }
@@ -145,6 +148,7 @@ final class HistoryRun {
         }
         club.running().forEach(this::checkReaders);
         club.running().forEach(books::checkOtherKeys);
+ files.look();
     }
 
     /** A key reads exactly if it could sign for the account, now or after its recovery, and is not removed. */
@@ -234,6 +238,13 @@ final class HistoryRun {
             case DISMISS -> () -> place.ifPresent(commands::dismissOrRecall);
             case CHOOSE_STALL -> () -> office.ifPresent(at -> at.chooseStall(BooksCheck.PERIOD.toMillis()));
             case OBJECT -> () -> place.ifPresent(books::objectDuringSleep);
+            case ADD_FILE -> () -> place.ifPresent(files::add);
+            case REMOVE_FILE -> () -> place.ifPresent(at -> files.change(at, FileRecord.Change.Kind.REMOVE));
+            case RESTORE_FILE -> () -> place.ifPresent(at -> files.change(at, FileRecord.Change.Kind.RESTORE));
+            case ERASE_FILE -> () -> place.ifPresent(at -> files.change(at, FileRecord.Change.Kind.ERASE));
+            case ROT -> () -> place.ifPresent(files::damage);
+            case FILL_DISK -> () -> files.fillOrFree(machine);
+            case POWER_CUT -> () -> place.ifPresent(files::cutPower);
         };
         action.run();
     }
@@ -354,6 +365,7 @@ final class HistoryRun {
                 verifiers.finish(last);
             }
             books.finish(club.from(-1).get(0));
+ files.finish();
         }
     }
 

@@ -70,6 +70,9 @@ final class SmallClubsStory {
             a former administrator misleads no wallet     | 2 | WAIT      | dismiss              | former-administrator
             wallets follow one that is in office again    | 2 | WAIT      | dismiss dismiss lose | remedy-exclude
             a wrong clock collects nothing early          | 2 | WAIT      | dues ahead           | request-paid
+            a file outlasts faults of power and disks | 2 | WAIT | power-cut rot fill-disk restore:2 | file-copied
+            a removed file is gone after six weeks | 1 | WAIT | add-file remove-file remove-file off off heal | file-deleted
+            a clock a year ahead erases no file | 2 | WAIT | add-file remove-file remove-file ahead | file-copied
             """)
     @Tag("processes")
     void aFixedSequenceKeepsAllProperties(
@@ -93,7 +96,7 @@ final class SmallClubsStory {
     void seedsThatFoundAFault(long seed) {
         ClubHistory drawn = ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed);
         List<ClubEvent> events =
-                drawn.events().stream().filter(event -> !event.isOfBooks()).toList();
+                drawn.events().stream().filter(ClubEvent::isGeneral).toList();
 
         expectNoFinding(Stream.of(new ClubHistory(drawn.validators(), drawn.stall(), seed, events)));
     }

@@ -25,7 +25,7 @@ public record ClubEvent(Kind kind, int machine) {
 
     private static final List<Kind> GENERAL = List.copyOf(EnumSet.range(Kind.SLEEP, Kind.HEAL));
     private static final List<Kind> OF_BOOKS = List.copyOf(EnumSet.range(Kind.ADOPT, Kind.OBJECT));
- private static final List<Kind> OF_FILES = List.copyOf(EnumSet.range(Kind.ADD_FILE, Kind.POWER_CUT));
+    private static final List<Kind> OF_FILES = List.copyOf(EnumSet.range(Kind.ADD_FILE, Kind.POWER_CUT));
 
     /** What can happen. A command is given at the next machine that runs, if the named one does not. */
     public enum Kind {

@@ -63,8 +63,8 @@ public final class ClubSearch {
         SplittableRandom random = new RandomStreams(seed).stream("history");
         SplittableRandom books = new RandomStreams(seed).stream("operations");
         SplittableRandom files = new RandomStreams(seed).stream("operations of files");
- return new ClubHistory(
- validators.get(random.nextInt(validators.size())),
+        return new ClubHistory(
+                validators.get(random.nextInt(validators.size())),
                 stalls.get(random.nextInt(stalls.size())),
                 seed,
                 Stream.generate(() -> ClubEvent.draw(random))
@@ -72,8 +72,10 @@ public final class ClubSearch {
                         .flatMap(event -> books.nextInt(3) > 0
                                 ? Stream.of(ClubEvent.drawOfBooks(books), event)
                                 : Stream.of(event))
- .flatMap(event -> files.nextInt(4) == 0 ? Stream.of(event, ClubEvent.drawOfFiles(files)) : Stream.of(event))
- .toList());
+                        .flatMap(event -> files.nextInt(4) == 0
+                                ? Stream.of(event, ClubEvent.drawOfFiles(files))
+                                : Stream.of(event))
+                        .toList());
     }
 
     /** Runs one history on this thread. */

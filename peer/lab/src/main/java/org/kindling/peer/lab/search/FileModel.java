@@ -1,16 +1,16 @@
 package org.kindling.peer.lab.search;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.HashMap;
 import java.util.Set;
-import java.util.HashSet;
-import java.time.Duration;
-import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Transaction;
 
 /** What the records of a small club mean, by docs/protocol/files.md and without the register of the core. */

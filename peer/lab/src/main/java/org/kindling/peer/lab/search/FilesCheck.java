@@ -1,26 +1,28 @@
 package org.kindling.peer.lab.search;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.time.Duration;
 import static org.kindling.peer.lab.scenario.membership.Club.view;
 
-import org.kindling.protocol.file.Content;
-import org.kindling.protocol.file.FileRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.file.FileStatus;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.ledger.Height;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.peer.lab.scenario.setup.SimulatedFile;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.file.Content;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
 
 /** The operations and faults of files in a small club, and what must hold of them. */
 final class FilesCheck {
@@ -29,6 +31,14 @@ final class FilesCheck {
 
     /** Two pieces, and less than one block. */
     private static final List<Integer> SIZES = List.of(Content.PIECE_BYTES + 1, 700);
+
+    private static final Map<ClubEvent.Kind, FileRecord.Change.Kind> CHANGES = Map.of(
+            ClubEvent.Kind.REMOVE_FILE,
+            FileRecord.Change.Kind.REMOVE,
+            ClubEvent.Kind.RESTORE_FILE,
+            FileRecord.Change.Kind.RESTORE,
+            ClubEvent.Kind.ERASE_FILE,
+            FileRecord.Change.Kind.ERASE);
 
     private static final int END_SLOTS = 200;
     private static final long CAPACITY_BYTES = 1L << 40;
@@ -84,7 +94,8 @@ final class FilesCheck {
     }
 
     /** By the owner, by an administrator, or by a member that may not; another administrator may agree to erase. */
-    void change(LabPeer at, FileRecord.Change.Kind kind) {
+    void change(LabPeer at, ClubEvent event) {
+        FileRecord.Change.Kind kind = Objects.requireNonNull(CHANGES.get(event.kind()));
         Payload payload = anyFile(at).change(kind, OWNER.publicKey());
         List<KeyPair> senders = List.of(OWNER, OWNER, Founding.EVE, Founding.EVE, Founding.ANNA);
         submissions.submit(at, senders.get(random.nextInt(senders.size())), payload);
@@ -101,7 +112,9 @@ final class FilesCheck {
             at.files().volume().wipe();
             kept.removeIf(copy -> copy.machine().equals(at));
         } else {
-            at.files().volume().rot(file.content(), random.nextBoolean() ? 0 : file.bytes().size() - 1);
+            at.files()
+                    .volume()
+                    .rot(file.content(), random.nextBoolean() ? 0 : file.bytes().size() - 1);
         }
         if (FileModel.State.PRESENT == stateAt(at, file)) {
             file.download(at);
@@ -110,9 +123,9 @@ final class FilesCheck {
 
     void fillOrFree(LabPeer machine) {
         boolean isFull = !full.remove(machine);
- if (isFull) {
- full.add(machine);
- }
+        if (isFull) {
+            full.add(machine);
+        }
         machine.files().volume().setCapacity(isFull ? machine.files().settings().reserveBytes() / 4 : CAPACITY_BYTES);
     }
 
@@ -132,14 +145,17 @@ final class FilesCheck {
         for (LabPeer machine : club.running()) {
             for (SimulatedFile file : files) {
                 Copy copy = new Copy(machine, file);
-                if (full.contains(machine) || machine.files().status().orElseThrow().space().isDiskFull()) {
+                if (full.contains(machine)
+                        || machine.files().status().orElseThrow().space().isDiskFull()) {
                     kept.remove(copy);
                 } else if (file.isWholeAt(machine) && hasTrace(machine, file)) {
                     kept.add(copy);
                 } else if (!hasTrace(machine, file) && kept.remove(copy)) {
                     club.count("file-deleted");
                     if (!model(machine, view(machine).finality().lastHeight()).wasErased(id(file))) {
-                        club.fail(ClubProperty.FILES, machine + " has deleted " + file.entry().name() + " early");
+                        club.fail(
+                                ClubProperty.FILES,
+                                machine + " has deleted " + file.entry().name() + " early");
                     }
                 }
             }
@@ -148,7 +164,9 @@ final class FilesCheck {
 
     /** In a club whose peers agree: all disks get room, and each peer is asked to check its files. */
     void finish() {
-        if (files.isEmpty() || club.machines().stream().anyMatch(machine -> view(machine).history().hasGap())) {
+        if (files.isEmpty()
+                || club.machines().stream()
+                        .anyMatch(machine -> view(machine).history().hasGap())) {
             return;
         }
         look();
@@ -157,8 +175,12 @@ final class FilesCheck {
         club.await(() -> firstFault().isEmpty(), END_SLOTS);
         firstFault().ifPresent(how -> club.fail(ClubProperty.FILES, how));
         for (SimulatedFile file : files) {
-            boolean isCopied = club.machines().size() > 1 && club.machines().stream().allMatch(file::isWholeAt);
-            club.count(isCopied ? "file-copied" : "file-" + Slug.of(stateAt(club.machines().get(0), file)));
+            boolean isCopied =
+                    club.machines().size() > 1 && club.machines().stream().allMatch(file::isWholeAt);
+            club.count(
+                    isCopied
+                            ? "file-copied"
+                            : "file-" + Slug.of(stateAt(club.machines().get(0), file)));
         }
     }
 
@@ -197,7 +219,9 @@ final class FilesCheck {
 
     private FileModel model(LabPeer machine, Height upTo) {
         List<Block> blocks = SmallClub.blocksOf(view(machine));
-        return new FileModel(club.founding(), blocks.stream().filter(block -> !block.height().isAbove(upTo)).toList());
+        return new FileModel(
+                club.founding(),
+                blocks.stream().filter(block -> !block.height().isAbove(upTo)).toList());
     }
 
     private static Hash id(SimulatedFile file) {

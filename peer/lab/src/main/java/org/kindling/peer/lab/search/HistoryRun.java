@@ -26,7 +26,6 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.membership.MemberRole;
 
 /** Runs one history: its events, then the end of all outages, and silence. */
@@ -63,7 +62,7 @@ final class HistoryRun {
     private final ClubOperator operator;
     private final Verifiers verifiers;
     private final BooksCheck books;
- private final FilesCheck files;
+    private final FilesCheck files;
 
     HistoryRun(ClubHistory history) {
         Founding founding = new Founding(history.validators(), history.stall());
@@ -77,8 +76,8 @@ final class HistoryRun {
         this.verifiers = new Verifiers(club);
         this.books = new BooksCheck(club, submissions, commands, finals);
         this.files = new FilesCheck(club, submissions);
- club.simulation().addListener(submissions);
- club.simulation().addListener(finals);
+        club.simulation().addListener(submissions);
+        club.simulation().addListener(finals);
         club.machines()
                 .forEach(machine -> machine.disk().restore(founded.disks().get(machine.index())));
     }
@@ -117,7 +116,7 @@ final class HistoryRun {
             pause();
             for (ClubEvent event : history.events()) {
                 club.note("event " + event);
-                apply(event);
+                actionOf(event).run();
                 pause();
             }
             end();
@@ -148,7 +147,7 @@ final class HistoryRun {
         }
         club.running().forEach(this::checkReaders);
         club.running().forEach(books::checkOtherKeys);
- files.look();
+        files.look();
     }
 
     /** A key reads exactly if it could sign for the account, now or after its recovery, and is not removed. */
@@ -186,12 +185,12 @@ final class HistoryRun {
 
     // ------------------------------------------------------------------ events
 
-    private void apply(ClubEvent event) {
+    private Runnable actionOf(ClubEvent event) {
         List<LabPeer> order = club.from(event.machine());
         LabPeer machine = order.get(0);
         Optional<LabPeer> place = order.stream().filter(SmallClub::runs).findFirst();
         Optional<Bookkeeper> office = place.map(books::at);
-        Runnable action = switch (event.kind()) {
+        return switch (event.kind()) {
             case SLEEP -> () -> sleepOrWake(machine);
             case OFF -> () -> off(machine);
             case ALONE -> () -> alone(machine, order.subList(1, order.size()));
@@ -239,14 +238,11 @@ final class HistoryRun {
             case CHOOSE_STALL -> () -> office.ifPresent(at -> at.chooseStall(BooksCheck.PERIOD.toMillis()));
             case OBJECT -> () -> place.ifPresent(books::objectDuringSleep);
             case ADD_FILE -> () -> place.ifPresent(files::add);
-            case REMOVE_FILE -> () -> place.ifPresent(at -> files.change(at, FileRecord.Change.Kind.REMOVE));
-            case RESTORE_FILE -> () -> place.ifPresent(at -> files.change(at, FileRecord.Change.Kind.RESTORE));
-            case ERASE_FILE -> () -> place.ifPresent(at -> files.change(at, FileRecord.Change.Kind.ERASE));
+            case REMOVE_FILE, RESTORE_FILE, ERASE_FILE -> () -> place.ifPresent(at -> files.change(at, event));
             case ROT -> () -> place.ifPresent(files::damage);
             case FILL_DISK -> () -> files.fillOrFree(machine);
             case POWER_CUT -> () -> place.ifPresent(files::cutPower);
         };
-        action.run();
     }
 
     private void sleepOrWake(LabPeer machine) {
@@ -365,7 +361,7 @@ final class HistoryRun {
                 verifiers.finish(last);
             }
             books.finish(club.from(-1).get(0));
- files.finish();
+            files.finish();
         }
     }
 

@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
@@ -22,6 +23,14 @@ public record FileEntry(String name, Hash sha256, Content content) {
     /** The longest part of a name, which is also the limit of most file systems. */
     public static final int PART_BYTES_MAX = 255;
 
+    /**
+     * The format characters that scripts and the flags of regions need. Rationale: {@link Printable#isLine} depends on
+     * the version of Java, and all peers must judge a record alike.
+     */
+    private static final Pattern OF_SCRIPTS =
+            Pattern.compile("[\\u200C\\u200D\\u180E\\u0600-\\u0605\\u06DD\\u070F\\u08E2\\x{110BD}\\x{110CD}]"
+                    + "|\\x{1F3F4}[\\x{E0030}-\\x{E0039}\\x{E0061}-\\x{E007A}]{3,7}\\x{E007F}");
+
     public FileEntry {
         requireName(name);
     }
@@ -30,7 +39,7 @@ public record FileEntry(String name, Hash sha256, Content content) {
     public static void requireName(String name) {
         Check.argument(utf8(name).length <= NAME_BYTES_MAX, "a file's name has at most %s bytes", NAME_BYTES_MAX);
         Check.argument(
-                Printable.isLine(name) && name.indexOf('\\') < 0,
+                Printable.isPrintable(OF_SCRIPTS.matcher(name).replaceAll("-")) && name.indexOf('\\') < 0,
                 "a file's name has no backslashes, line breaks, control characters or invisible characters");
         for (String part : name.split("/", -1)) {
             Check.argument(

@@ -40,8 +40,11 @@ class CanonicalRuleTest {
                 .filter(value -> !List.of("capsule", "capsule-invitation").contains(value.name()));
     }
 
+    /** A step of files has an encoding of its own, which has no unknown fields. */
     static Stream<EncodedValue> knownMessages() {
-        return SampleValues.messages().stream().filter(value -> !value.name().endsWith("unknown"));
+        return SampleValues.messages().stream()
+                .filter(value ->
+                        !value.name().endsWith("unknown") && !value.name().startsWith("message-files-"));
     }
 
     @ParameterizedTest

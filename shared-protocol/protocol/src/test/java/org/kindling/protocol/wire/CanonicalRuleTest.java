@@ -40,11 +40,13 @@ class CanonicalRuleTest {
                 .filter(value -> !List.of("capsule", "capsule-invitation").contains(value.name()));
     }
 
-    /** A step of files has an encoding of its own, which has no unknown fields. */
     static Stream<EncodedValue> knownMessages() {
-        return SampleValues.messages().stream()
-                .filter(value ->
-                        !value.name().endsWith("unknown") && !value.name().startsWith("message-files-"));
+        return SampleValues.messages().stream().filter(value -> !value.name().endsWith("unknown"));
+    }
+
+    /** A step of files has an encoding of its own, which has no unknown fields. */
+    static Stream<EncodedValue> messagesWithFields() {
+        return knownMessages().filter(value -> !value.name().startsWith("message-files-"));
     }
 
     @ParameterizedTest
@@ -72,7 +74,7 @@ class CanonicalRuleTest {
     }
 
     @ParameterizedTest
-    @MethodSource("knownMessages")
+    @MethodSource("messagesWithFields")
     void anUnknownFieldInsideAKnownMessageIsRefused(EncodedValue value) throws Exception {
         int kind = value.bytes()[0] >>> 3 & 15;
         boolean isTwoByteTag = value.bytes()[0] < 0;

@@ -68,7 +68,7 @@ import picocli.CommandLine.Spec;
             "  kindling compare split-in-half --peers 50 --seeds 1..20 --out split",
             "  kindling compare double-spend",
             "  kindling compare homes            members behind routers",
-            "  kindling compare one-file         a file for all members, and its origin killed",
+            "  kindling compare one-file --seeds 1..1    a file for all members, and its origin killed",
             "  kindling compare plan.yaml        with events of your own, see docs/show.md",
             "  kindling compare newcomers-without-servers --calibrate"
         })

@@ -11,6 +11,7 @@ import org.kindling.cli.books.request.DuesCommand;
 import org.kindling.cli.books.request.OrderCommand;
 import org.kindling.cli.books.request.RequestCommand;
 import org.kindling.cli.confirm.ConfirmCommand;
+import org.kindling.cli.file.FileCommand;
 import org.kindling.cli.host.HostCommand;
 import org.kindling.cli.install.ManPagesCommand;
 import org.kindling.cli.install.ShareClassesCommand;
@@ -62,6 +63,7 @@ enum TopCommand {
     REQUEST,
     ORDER,
     DUES,
+    FILE,
     STATUS,
     DOCTOR,
     CONFIRM,
@@ -151,6 +153,7 @@ enum TopCommand {
             case REQUEST -> RequestCommand.class;
             case ORDER -> OrderCommand.class;
             case DUES -> DuesCommand.class;
+            case FILE -> FileCommand.class;
             case STATUS -> StatusCommand.class;
             case DOCTOR -> DoctorCommand.class;
             case CONFIRM -> ConfirmCommand.class;
@@ -194,7 +197,7 @@ enum TopCommand {
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
             case TREASURY, CREDIT, REQUEST, ORDER, DUES, STATEMENT -> true;
             case INIT, JOIN -> false;
-            case IMPORT -> true;
+            case IMPORT, FILE -> true;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
         };
     }
@@ -214,7 +217,7 @@ enum TopCommand {
             case WALLET, TX, BLOCK, WATCH -> Task.PAY;
             case PROVE, VERIFY -> Task.PROVE;
             case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;
-            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT, STATEMENT -> Task.BOOKS;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT, STATEMENT, FILE -> Task.BOOKS;
             case COMPARE, LAB, BENCH -> Task.MEASURE;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> Task.HELP;
         };

@@ -38,6 +38,10 @@ final class CommandsFitTogetherIT {
     /** By command and argument; {@code %s} is the account. */
     private static final Map<String, String> WITH_ACCOUNT = Map.ofEntries(
             Map.entry("wallet balance ACCOUNT", "%s --json"),
+            Map.entry("file add --account", GUEST + " ~/list.csv --account %s"),
+            Map.entry("file remove --account", GUEST + " list.csv --account %s"),
+            Map.entry("file restore --account", GUEST + " list.csv --account %s"),
+            Map.entry("file list --owner", "--owner %s --removed"),
             Map.entry("wallet history ACCOUNT", "%s --json"),
             Map.entry("import payments --account", "~/list.csv ~/guest.wallet --account %s"),
             Map.entry("import deposits --assign", "~/list.csv ~/club/founder.wallet --assign 2=%s --dry-run --json"),
@@ -110,6 +114,12 @@ final class CommandsFitTogetherIT {
             Map.entry("dues list", ""),
             Map.entry("dues remind", ""),
             Map.entry("dues set", TREASURY + " 1 Ben" + PERIODS),
+            Map.entry("file add", TREASURY + " ~/list.csv --payment " + "0".repeat(64)),
+            Map.entry("file check", ""),
+            Map.entry("file get", "none.txt"),
+            Map.entry("file list", ""),
+            Map.entry("file remove", TREASURY + " none.txt"),
+            Map.entry("file restore", TREASURY + " none.txt"),
             Map.entry("import deposits", "~/list.csv ~/club/founder.wallet --dry-run"),
             Map.entry("import members", "~/list.csv --computers --dry-run" + ADMIN),
             Map.entry("import payments", "~/list.csv ~/club/founder.wallet --dry-run"),

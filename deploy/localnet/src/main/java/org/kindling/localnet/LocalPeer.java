@@ -222,6 +222,9 @@ public final class LocalPeer {
         if (files.reserveBytes() != FileSettings.STANDARD.reserveBytes()) {
             arguments.add("--file-reserve=" + files.reserveBytes());
         }
+        if (files.uploadBytesPerSecond() > 0) {
+            arguments.add("--file-upload=" + files.uploadBytesPerSecond());
+        }
         keyFile.ifPresent(file -> arguments.addAll(List.of("--validator", file.toString())));
         trackerUrls.forEach(url -> arguments.addAll(List.of("--tracker", url)));
         invitation.ifPresent(capsule -> arguments.addAll(List.of("--join", capsule.text())));

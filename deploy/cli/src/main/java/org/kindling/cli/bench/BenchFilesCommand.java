@@ -3,7 +3,7 @@ package org.kindling.cli.bench;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.bench.file.FilesBench;
-import org.kindling.cli.file.StorageOption;
+import org.kindling.cli.option.file.StorageOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;

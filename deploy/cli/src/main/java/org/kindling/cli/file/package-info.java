@@ -1,4 +1,4 @@
-/** The commands for files, and what other commands say about them. */
+/** The commands for files. */
 @NullMarked
 package org.kindling.cli.file;
 

@@ -70,8 +70,13 @@ public final class Terminal {
 
     /** As {@link #agrees}, but false without a terminal. */
     public static boolean confirms(String question) {
+        return isAttached() && agrees(question);
+    }
+
+    /** Whether standard input and output are a terminal. */
+    public static boolean isAttached() {
         System.setProperty("jdk.console", "java.base");
-        return new Terminal(System.console(), /* hasStty= */ false).console != null && agrees(question);
+        return new Terminal(System.console(), /* hasStty= */ false).console != null;
     }
 
     private static boolean hasStty() {

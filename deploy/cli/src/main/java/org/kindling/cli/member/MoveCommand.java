@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.file.FileAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
 import org.kindling.api.status.OwnMembership;
@@ -20,6 +21,9 @@ import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
+import org.kindling.cli.option.file.FileLookup;
+import org.kindling.cli.option.file.FileWords;
+import org.kindling.cli.option.file.Replication;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -29,6 +33,8 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.ValidatorChange;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.file.FileQuery;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -37,6 +43,7 @@ import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.CapsuleFile;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IdentityCodec;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.membership.MemberChange;
@@ -55,7 +62,7 @@ import picocli.CommandLine.Parameters;
         name = "move",
         description = {
             "Move a club from this computer to a server that is always on.",
-            "Prints one command for the server, and waits until the server is a validator in the place of this peer."
+            "Prints one command for the server, and waits until the server is a validator in the place of this peer, and has its files."
                     + " Then this computer may be switched off. The keys of the administrators stay here."
         },
         mixinStandardHelpOptions = true,
@@ -69,6 +76,7 @@ import picocli.CommandLine.Parameters;
 public final class MoveCommand implements Runnable {
     private static final int PORT = 7000;
     private static final Duration INVITATION_VALID = Duration.ofDays(1);
+    private static final int FILES_STALL_SECONDS = 60;
     private static final Duration DIAL_INTERVAL = Duration.ofSeconds(3);
 
     @Parameters(
@@ -134,7 +142,36 @@ public final class MoveCommand implements Runnable {
             handOver(own, own.equals(node), server, endpoint);
         }
         peer.directory().map(StoredOptions::new).ifPresent(stored -> stored.forget(List.of("validator")));
+        awaitFiles(server);
         report(server);
+    }
+
+    /** Waits for the files of this peer; for one that the server has no room for, any other copy will do. */
+    private void awaitFiles(PublicKey server) {
+        if (!new FileLookup(peer).hasFiles()) {
+            return;
+        }
+        printer.message("waiting for the server to store the files");
+        List<FileAnswer> stored =
+                peer.query(client -> KindlingClient.connect(client).files().list(FileQuery.PRESENT)).stream()
+                        .filter(FileAnswer::isWhole)
+                        .toList();
+        Duration stall = Duration.ofSeconds(Math.min(timeoutSeconds, FILES_STALL_SECONDS));
+        List<FileAnswer> lacking =
+                Replication.await(peer, stored, file -> file.holders().contains(NodeId.of(server)), stall, done -> {});
+        List<FileAnswer> onlyHere =
+                lacking.stream().filter(file -> file.otherCopies() == 0).toList();
+        String remedy = "; run 'kindling doctor' on the server, and update it or raise its --file-quota";
+        if (!onlyHere.isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.NOT_READY,
+                            "payments have moved, but only this computer has " + FileWords.names(onlyHere) + remedy
+                                    + ". Keep this computer on, and repeat the command")
+                    .because("move-incomplete");
+        }
+        if (!lacking.isEmpty()) {
+            printer.message("warning: other peers have " + FileWords.names(lacking) + ", but not the server" + remedy);
+        }
     }
 
     private Endpoint endpoint() {

@@ -7,6 +7,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.FileFailure;
+import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.peer.shell.transfer.NetworkExport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Write the rules and the chain of a network to one file, also while the peer runs.",
-            "The file contains no keys of peers and no addresses. Only its owner can read it, because it contains the secret"
+            "The file contains no keys of peers, no addresses and no contents of files. Only its owner can read it, because it contains the secret"
                     + " of a private network."
         },
         mixinStandardHelpOptions = true,
@@ -39,6 +40,10 @@ final class NetworkExportCommand implements Runnable {
         try {
             Transfer.print(
                     new NetworkExport(data, file).run(new Transfer(printer, "exported")), "exported", file, printer);
+            if (new PeerBackup(data).hasFiles()) {
+                printer.message("the export lists the files, but lacks their contents; for those, use 'kindling backup'"
+                        + " or 'kindling file get --all'");
+            }
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "nothing was exported: " + FileFailure.reason(e), e);
         }

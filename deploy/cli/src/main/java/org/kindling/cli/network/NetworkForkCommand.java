@@ -69,6 +69,7 @@ final class NetworkForkCommand implements Runnable {
      * @param from the network whose block at this height gives the state
      * @param unfinal transactions in later blocks, which stay behind
      * @param unexplained entries of the state that stay behind because their key is unknown
+     * @param files those of the old network, which stay behind
      */
     private record Result(
             NetworkId id,
@@ -83,7 +84,8 @@ final class NetworkForkCommand implements Runnable {
             Instant blockTime,
             List<LeftBehind> leftBehind,
             long unfinal,
-            long unexplained) {}
+            long unexplained,
+            long files) {}
 
     private record LeftBehind(Fork.Loss what, String address, String name) {}
 
@@ -127,7 +129,8 @@ final class NetworkForkCommand implements Runnable {
                         Instant.ofEpochMilli(taken.block().timeMillis()),
                         leftBehind(source),
                         taken.unfinal(),
-                        taken.unexplained()));
+                        taken.unexplained(),
+                        source.files()));
     }
 
     private static List<LeftBehind> leftBehind(ForkSource source) {
@@ -187,6 +190,9 @@ final class NetworkForkCommand implements Runnable {
         if (result.unfinal() > 0) {
             printer.line(indent + Count.of(result.unfinal(), "transaction") + " in blocks that are not final");
         }
+        if (result.files() > 0) {
+            printer.line(indent + Count.of(result.files(), "file") + "; receipts belong to the old history");
+        }
         result.leftBehind().forEach(left -> printer.line(indent + words(left)));
         if (result.unexplained() > 0) {
             printer.line(indent + Count.of(result.unexplained(), "unknown value")
@@ -236,6 +242,13 @@ final class NetworkForkCommand implements Runnable {
                     "      kindling invite create --uses " + Math.max(1, Math.min(Grant.USES_MAX, result.members()))
                             + " --data NEW-DIR --admin-key " + ShellWord.of(out.resolve(NetworkKeys.FOUNDER_FILE)));
             printer.line("      each member: kindling join INVITATION --data NEW-DIR --key-from OLD-DIR");
+        }
+        if (result.files() > 0) {
+            printer.line("      to take the documents along, while both peers run:");
+            printer.line("      kindling file get --all --documents --to documents --data "
+                    + ShellWord.of(directory.directory()));
+            printer.line("      kindling file add " + ShellWord.of(out.resolve(NetworkKeys.FOUNDER_FILE))
+                    + " documents/. --data NEW-DIR");
         }
     }
 }

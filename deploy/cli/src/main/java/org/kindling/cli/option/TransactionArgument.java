@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.file.FileAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.wallet.NotarisationsAnswer;
+import org.kindling.cli.option.file.FileLookup;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
@@ -15,11 +17,11 @@ import org.kindling.files.FileFailure;
 import org.kindling.files.FileHash;
 import org.kindling.protocol.crypto.Hash;
 
-/** Names a transaction by its id, or a notarisation by its file or the hash of that. */
+/** Names a transaction by its id, or that which has notarised or added a file, by the file, its hash or its id. */
 public final class TransactionArgument {
     public static final String LABEL = "ID|FILE|HASH";
     public static final String DESCRIPTION =
-            "Transaction id, or a notarised file or its SHA-256: then the first notarisation.";
+            "Transaction id; or a file, its SHA-256 or its id: then the first transaction that notarises or adds it.";
 
     private TransactionArgument() {}
 
@@ -27,8 +29,13 @@ public final class TransactionArgument {
     public static Hash resolve(String text, PeerOption peer) {
         boolean isHex = text.matches("[0-9a-fA-F]{64}");
         if (!isHex && !Files.isRegularFile(Path.of(text))) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "'" + text + "' is not a transaction id (64 hex digits), nor a file");
+            return Optional.of(text)
+                    .filter(digits -> digits.matches("[0-9a-fA-F]{8,63}"))
+                    .flatMap(new FileLookup(peer)::withId)
+                    .map(FileAnswer::transaction)
+                    .orElseThrow(() -> new CommandFailed(
+                            ExitCode.USAGE,
+                            "'" + text + "' is not a transaction id (64 hex digits), nor a file or its id"));
         }
         Hash hash = isHex ? LedgerArguments.transactionId(text) : hashOf(Path.of(text));
         if (isHex && peer.query(client -> client.transaction(hash)).isPresent()) {
@@ -39,11 +46,16 @@ public final class TransactionArgument {
         return peer.query(client -> isHex ? client.find(search) : Optional.of(client.call(search)))
                 .flatMap(found -> found.transactions().stream().findFirst())
                 .map(TransactionAnswer::id)
+                .or(() -> Optional.of(text)
+                        .filter(any -> isHex)
+                        .flatMap(new FileLookup(peer)::withId)
+                        .or(() -> new FileLookup(peer).withSha256(hash))
+                        .map(FileAnswer::transaction))
                 .or(() -> Optional.of(hash).filter(any -> isHex))
                 .orElseThrow(() -> new CommandFailed(
                                 ExitCode.REFUSED,
                                 "no block notarises '" + text + "' as it is now (SHA-256 " + hash.hex()
-                                        + "); to notarise it: kindling wallet send WALLET --notarize "
+                                        + "), or lists it as a file; to notarise it: kindling wallet send WALLET --notarize "
                                         + ShellWord.of(Path.of(text)))
                         .because("not-notarised"));
     }

@@ -34,6 +34,10 @@ public final class WaitOption {
         untilNothingMissing(what, Duration.ofSeconds(timeoutSeconds), missing);
     }
 
+    Duration timeout() {
+        return Duration.ofSeconds(timeoutSeconds);
+    }
+
     /** Like {@link #until}, but waits at least this long, even if {@code --timeout} is less. */
     void untilAfter(String what, Duration least, Supplier<Optional<String>> missing) {
         Duration chosen = Duration.ofSeconds(timeoutSeconds);

@@ -56,6 +56,12 @@ public final class WaitTargetOption implements IgnoredOption.Source {
                                 : new IgnoredOption("--wait", "no transaction was submitted; nothing has changed yet"));
     }
 
+    /** {@code --timeout}, for a command that waits for something else too. */
+    public Duration timeout() {
+        hasWaited = true;
+        return waitOption.timeout();
+    }
+
     /**
      * With {@code --wait final}, also waits for a consequence of the transaction.
      *

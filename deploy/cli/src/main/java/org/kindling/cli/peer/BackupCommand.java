@@ -2,6 +2,7 @@ package org.kindling.cli.peer;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.kindling.api.file.FileSizes;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -10,13 +11,14 @@ import org.kindling.files.FileFailure;
 import org.kindling.peer.shell.disk.store.PeerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kindling backup}: copies the data directory of a peer. */
 @Command(
         name = "backup",
         description = {
-            "Copy the data directory of a peer, also while it runs.",
+            "Copy the data directory of a peer with the files that it stores, also while it runs.",
             "To restore it, stop the peer, put the copy in place of the data directory, and start the peer as usual."
                     + " Wallets, such as the key of a validator, are files of their own: copy them too."
         },
@@ -35,16 +37,31 @@ public final class BackupCommand implements Runnable {
     @Parameters(paramLabel = "COPY", description = "New directory for the copy.")
     private Path copy;
 
+    @Option(names = "--no-files", description = "Leave out the contents of files; other peers may have them.")
+    private boolean isWithoutFiles;
+
     private int reported;
 
-    private record Result(Path copy, long bytes) {}
+    private record Result(Path copy, long bytes, boolean includesFiles, long fileBytes) {}
 
     @Override
     public void run() {
         Path data = directory.directory();
         try {
-            long bytes = new PeerBackup(data).copyTo(copy, this::report);
-            printer.result(new Result(copy, bytes), "copied " + (bytes >> 10) + " KiB to " + copy);
+            PeerBackup backup = new PeerBackup(data);
+            PeerBackup.Size size = backup.copyTo(copy, !isWithoutFiles, this::report);
+            printer.result(
+                    new Result(copy, size.bytes(), !isWithoutFiles, size.fileBytes()),
+                    "copied " + (size.bytes() >> 10) + " KiB to " + copy);
+            if (backup.hasFiles()) {
+                printer.message(
+                        isWithoutFiles
+                                ? "the copy has no contents of files; a restored peer fetches them from other peers,"
+                                        + " as far as those have them"
+                                : "the copy includes the files that this peer stores ("
+                                        + FileSizes.words(size.fileBytes())
+                                        + "); it keeps them also after they are erased");
+            }
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "no backup was made: " + FileFailure.reason(e), e);
         }

@@ -109,6 +109,9 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
         /** The loss of one peer would split the network. */
         DEPENDS_ON_ONE_PEER,
         STALE_TIP,
+        /** The disk fails or is full, or a file with too few copies finds no room. */
+        FILES_NOT_STORED,
+        TOO_FEW_COPIES,
         /** The public listener lacks a valid certificate or a URL, now or soon. */
         WALLETS_UNREACHABLE,
         /** The statements of a source of peers contradict what this peer sees. */

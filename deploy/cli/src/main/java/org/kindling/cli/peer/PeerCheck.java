@@ -20,6 +20,7 @@ import org.kindling.api.status.RepairLog;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.cli.option.file.FileHealth;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
 import org.kindling.cli.peer.DoctorReport.Way;
@@ -56,6 +57,14 @@ final class PeerCheck {
         Remedies remedies = Remedies.of(ways, failures(status.discovery()));
         List<Complaint> complaints = complaints(status, finality, isReady, remedies, Steps.of(status, members));
         ways.forEach(way -> complaint(way, status).ifPresent(complaints::add));
+        FileHealth.of(status).ifPresent(health -> {
+            health.storage()
+                    .ifPresent(found ->
+                            complaints.add(new Complaint(Reason.FILES_NOT_STORED, found.words(), found.remedy())));
+            health.scarcity()
+                    .ifPresent(found ->
+                            complaints.add(new Complaint(Reason.TOO_FEW_COPIES, found.words(), found.remedy())));
+        });
         Optional<WalletsAnswer.Listener> listener = wallets.flatMap(WalletsAnswer::listener);
         listener.flatMap(WalletsAnswer.Listener::warning)
                 .ifPresent(warning ->
@@ -136,6 +145,7 @@ final class PeerCheck {
             }
         });
         status.exit().ifPresent(exit -> lines.add("validator         " + exit.words()));
+        FileHealth.of(status).ifPresent(health -> lines.add("files             " + health.words()));
         status.load().ifPresent(load -> lines.add("load              " + load.words()));
         for (RepairLog.Entry repair : repairs(status)) {
             lines.add("repair            " + words(repair));

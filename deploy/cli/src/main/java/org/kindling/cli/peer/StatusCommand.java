@@ -15,6 +15,7 @@ import org.kindling.api.status.OwnMembership;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
+import org.kindling.cli.option.file.FileHealth;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Durations;
@@ -141,6 +142,12 @@ public final class StatusCommand implements Runnable {
         }
         printer.line("waiting   " + Count.of(status.waiting(), "transaction"));
         printer.line("storage   " + status.storage());
+        FileHealth.of(status).ifPresent(health -> {
+            printer.line("files     " + health.words());
+            health.findings()
+                    .forEach(
+                            found -> printer.line("problem   " + found.words() + "; 'kindling doctor' has the remedy"));
+        });
         status.index()
                 .filter(index -> !index.complete())
                 .ifPresent(index ->

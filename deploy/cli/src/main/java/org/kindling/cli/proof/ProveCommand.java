@@ -14,6 +14,8 @@ import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TransactionArgument;
+import org.kindling.cli.option.file.FileLookup;
+import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NewFile;
@@ -22,6 +24,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofCodec;
@@ -36,7 +39,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "prove",
         description = {
-            "Write a small file that proves a final transaction, or that a file was notarised.",
+            "Write a small file that proves a final transaction, or that a file was notarised or added.",
             "'kindling verify' and the wallet check it without a peer. It shows this transaction and the keys of the founders and validators, but not the secret of the network."
         },
         mixinStandardHelpOptions = true,
@@ -90,6 +93,12 @@ public final class ProveCommand implements Runnable {
         Hash fingerprint = checked(encoded, ids);
         NewFile.write(file, encoded, NewFile.PUBLIC);
         printer.result(new Result(file, encoded.length, id, fingerprint), file.toString());
+        known.transaction()
+                .flatMap(FileLookup::record)
+                .filter(record ->
+                        record instanceof FileRecord.Add add && add.files().size() > 1)
+                .ifPresent(record -> printer.message("note: the proof shows the names and hashes of all files of its"
+                        + " transaction, which " + FileWords.summary(record)));
         printer.message("to check it: kindling verify " + ShellWord.of(file)
                 + (isFile ? " " + ShellWord.of(Path.of(subject)) : "") + " --fingerprint " + fingerprint.hex());
         printer.message(

@@ -25,6 +25,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
@@ -65,7 +66,7 @@ public final class VerifyCommand implements Runnable {
             index = "1",
             arity = "0..1",
             paramLabel = "DOCUMENT",
-            description = "File that must be the notarised one, or the statement.")
+            description = "File that must be the notarised or added one, or the statement.")
     private @Nullable Path document;
 
     @Option(
@@ -90,11 +91,16 @@ public final class VerifyCommand implements Runnable {
             String network,
             Hash fingerprint,
             @JsonInline Deed deed,
+            Optional<List<AddedFile>> files,
             Optional<String> senderName,
             Instant time,
             long height,
             boolean isFinal,
             boolean trustExpired) {}
+
+    /** @param isDocument whether the given document has its content */
+    private record AddedFile(
+            Hash id, String name, long size, Hash sha256, Optional<Hash> attachedTo, boolean isDocument) {}
 
     private record Deed(
             Hash id,
@@ -129,7 +135,11 @@ public final class VerifyCommand implements Runnable {
         Trust.Proven proven = verified(trusted());
         Charter charter = proven.next().charter();
         Inclusion first = proven.transactions().get(0);
-        requireDocument(first.body().payload());
+        Optional<Hash> hash = Optional.ofNullable(document).map(TransactionArgument::hashOf);
+        List<AddedFile> files = addedFiles(first.body(), hash);
+        if (files.stream().noneMatch(AddedFile::isDocument)) {
+            hash.ifPresent(given -> requireDocument(first.body().payload(), given));
+        }
         requireChain(proven);
         boolean isExpired = Trust.inFounders(charter).isExpired(System.currentTimeMillis());
         Optional<String> name = proven.transactions().stream()
@@ -141,6 +151,7 @@ public final class VerifyCommand implements Runnable {
                     charter.rules().name(),
                     charter.fingerprint(),
                     Deed.of(first.body(), charter),
+                    Optional.of(files).filter(some -> !some.isEmpty()),
                     name,
                     time,
                     first.header().height().value(),
@@ -155,6 +166,9 @@ public final class VerifyCommand implements Runnable {
                                     charter.rules().addressPrefix(),
                                     charter.rules().unit()))
                     .forEach(printer::line);
+            files.stream()
+                    .filter(AddedFile::isDocument)
+                    .forEach(added -> printer.line("document is the file '" + added.name() + "'"));
             name.ifPresent(given -> printer.line("name     " + given + ", as the administrators called this account"));
             printer.line("time     " + time + ", block " + first.header().height());
             printer.line("id       " + first.body().id().hex());
@@ -239,8 +253,27 @@ public final class VerifyCommand implements Runnable {
         }
     }
 
-    private void requireDocument(Payload payload) {
-        if (document != null && !payload.equals(new Payload.Notarisation(TransactionArgument.hashOf(document)))) {
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private static List<AddedFile> addedFiles(TransactionBody body, Optional<Hash> given) {
+        if (PayloadKind.of(body.payload()) == PayloadKind.INSCRIPTION
+                && FileRecord.decode(((Payload.Inscription) body.payload()).content())
+                                .orElse(null)
+                        instanceof FileRecord.Add add) {
+            return add.files().stream()
+                    .map(entry -> new AddedFile(
+                            add.id(body.sender(), entry),
+                            entry.name(),
+                            entry.content().size(),
+                            entry.sha256(),
+                            add.attachedTo(),
+                            given.equals(Optional.of(entry.sha256()))))
+                    .toList();
+        }
+        return List.of();
+    }
+
+    private void requireDocument(Payload payload, Hash given) {
+        if (!payload.equals(new Payload.Notarisation(given))) {
             throw new CommandFailed(
                             ExitCode.VERIFICATION_FAILED,
                             "the proof is valid, but not for '" + document

@@ -1,11 +1,16 @@
 package org.kindling.cli.transaction;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -27,6 +32,17 @@ public final class ActorOption {
 
     public boolean isNamed() {
         return account != null;
+    }
+
+    /** As {@link #actor}, also under rules without books, where only {@code --account} names another account. */
+    public Wallet signer(PeerOption peer) {
+        Wallet own = Wallet.of(wallet.key());
+        return Club.ifAny(peer)
+                .map(club -> Address.of(actor(club).account()))
+                .or(() -> Optional.ofNullable(account)
+                        .map(text -> LedgerWords.of(peer).accounts().address(text)))
+                .map(own::signingFor)
+                .orElse(own);
     }
 
     /** A key that is no member's first one acts for the only account for which it signs. */

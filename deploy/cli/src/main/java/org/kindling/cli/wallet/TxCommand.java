@@ -1,8 +1,11 @@
 package org.kindling.cli.wallet;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.BookingSummary;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FileSizes;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
@@ -11,6 +14,8 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.TransactionArgument;
 import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.cli.option.file.FileLookup;
+import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -87,6 +92,21 @@ public final class TxCommand implements Runnable {
         printer.line("  status   " + StatusText.ofTransaction(answer));
         StatusText.ofDelay(answer).ifPresent(delay -> printer.line("  delay    " + delay));
         answer.transaction().ifPresent(this::print);
+        answer.transaction().ifPresent(transaction -> printReceipts(answer.id(), transaction));
+    }
+
+    private void printReceipts(Hash transactionId, TransactionSummary transaction) {
+        List<Hash> ids = new ArrayList<>(List.of(transactionId));
+        transaction.booking().flatMap(BookingSummary::request).ifPresent(ids::add);
+        if (transaction.payload() instanceof PayloadSummary.Ask ask) {
+            ask.asks().forEach(asked -> ids.add(asked.request()));
+        }
+        List<FileAnswer> receipts = new FileLookup(peer).attachedTo(ids);
+        if (!receipts.isEmpty()) {
+            LedgerWords words = LedgerWords.of(peer);
+            receipts.forEach(file -> printer.line("  file     " + FileWords.shortId(file.id()) + "  '" + file.name()
+                    + "', " + FileSizes.words(file.size()) + ", added by " + words.label(file.owner())));
+        }
     }
 
     private void print(TransactionSummary transaction) {
@@ -108,6 +128,10 @@ public final class TxCommand implements Runnable {
         transaction.booking().ifPresent(this::printBooking);
         print(transaction.payload(), words.isTreasury(transaction.sender()));
         printBooks(transaction.payload(), words);
+        FileLookup.record(transaction)
+                .map(FileWords::lines)
+                .orElse(List.of())
+                .forEach(line -> printer.line("  " + line));
     }
 
     private void printBooking(BookingSummary booking) {

@@ -6,15 +6,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.BookingSummary;
 import org.kindling.api.chain.HeadAnswer;
+import org.kindling.api.file.FileAnswer;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
@@ -25,6 +28,8 @@ import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
+import org.kindling.cli.option.file.FileLookup;
+import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -35,6 +40,7 @@ import org.kindling.client.HistoryQuery;
 import org.kindling.files.Csv;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -192,13 +198,63 @@ final class WalletHistoryCommand implements Runnable {
                 balance = balance.map(later -> later - line.received() + line.sent());
             }
         } else {
-            boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
-            List<String> columns = new ArrayList<>(TABLE_COLUMNS);
-            columns.addAll(hasReferences ? List.of("reference") : List.of());
-            printer.table(
-                    columns,
-                    lines.stream().map(line -> row(line, hasReferences, words)).toList());
+            printTable(lines, words);
         }
+    }
+
+    private void printTable(List<Line> lines, LedgerWords words) {
+        boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
+        List<String> files = files(lines);
+        boolean hasFiles = files.stream().anyMatch(cell -> !cell.isEmpty());
+        List<String> columns = new ArrayList<>(TABLE_COLUMNS);
+        columns.addAll(hasReferences ? List.of("reference") : List.of());
+        columns.addAll(hasFiles ? List.of("files") : List.of());
+        List<List<String>> rows = new ArrayList<>();
+        for (Line line : lines) {
+            List<String> row = new ArrayList<>(row(line, hasReferences, words));
+            row.addAll(hasFiles ? List.of(files.get(rows.size())) : List.of());
+            rows.add(row);
+        }
+        printer.table(columns, rows);
+    }
+
+    /** For each line, its receipts or what it records; none at all if the ledger has no files. */
+    private List<String> files(List<Line> lines) {
+        FileLookup lookup = new FileLookup(peer);
+        if (lines.isEmpty() || !lookup.hasFiles()) {
+            return List.of();
+        }
+        Map<Optional<Hash>, List<FileAnswer>> receipts =
+                lookup
+                        .attachedTo(lines.stream()
+                                .flatMap(WalletHistoryCommand::subjects)
+                                .toList())
+                        .stream()
+                        .collect(Collectors.groupingBy(FileAnswer::attachedTo));
+        return lines.stream()
+                .map(line -> record(line)
+                        .map(FileWords::summary)
+                        .orElseGet(() -> FileWords.names(subjects(line)
+                                .flatMap(id -> receipts.getOrDefault(Optional.of(id), List.of()).stream())
+                                .toList())))
+                .toList();
+    }
+
+    /** What a receipt of this line may be attached to. */
+    private static Stream<Hash> subjects(Line line) {
+        return Stream.concat(Stream.of(line.id()), line.booking().flatMap(BookingSummary::request).stream());
+    }
+
+    private Optional<FileRecord> record(Line line) {
+        boolean mayBeRecord = line.kind() == HistoryAnswer.Kind.TRANSACTION
+                && line.from().isEmpty()
+                && line.to().orElse(List.of()).isEmpty()
+                && note(line).isEmpty();
+        return mayBeRecord
+                ? peer.query(client -> client.transaction(line.id()))
+                        .flatMap(TransactionAnswer::transaction)
+                        .flatMap(FileLookup::record)
+                : Optional.empty();
     }
 
     /** The first release does not tell whether there is more. */

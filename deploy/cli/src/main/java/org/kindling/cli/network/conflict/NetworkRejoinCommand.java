@@ -12,6 +12,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.DirectoryLock;
 import org.kindling.peer.shell.disk.store.CredentialFile;
+import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.peer.shell.transfer.LedgerComparison;
 import org.kindling.peer.shell.transfer.NetworkRejoin;
@@ -135,6 +136,10 @@ public final class NetworkRejoinCommand implements Runnable {
                         : "  start the peer, without its old invitation: kindling peer" + option);
         printer.line("  when all peers have rejoined, restart those that still report the conflict");
         printer.line("  once it has caught up, see what to pay again: kindling network conflict" + option);
+        if (new PeerBackup(data).hasFiles()) {
+            printer.line("  files that only the abandoned side lists stay on this disk until their room is needed;"
+                    + " they return once their records are sent again, or they are added again");
+        }
         result.formerValidators()
                 .forEach(key -> printer.line(
                         "  to validate again, an administrator runs: " + promotion(key, MemberRole.VALIDATOR)));

@@ -5,10 +5,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.Count;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -72,7 +74,9 @@ final class TransactionWords implements PayloadCases<String> {
 
     @Override
     public String inscription(Payload.Inscription payload) {
-        return "stores " + Count.of(payload.content().size(), "byte");
+        return FileRecord.decode(payload.content())
+                .map(FileWords::summary)
+                .orElse("stores " + Count.of(payload.content().size(), "byte"));
     }
 
     @Override

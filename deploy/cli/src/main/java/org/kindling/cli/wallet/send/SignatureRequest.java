@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -30,6 +31,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
@@ -52,7 +54,8 @@ public final class SignatureRequest {
     /** The output of {@code --json}. */
     private record Output(Hash id, String request, int missingSignatures, List<PublicKey> signedBy) {}
 
-    static void passOn(PartlySigned signed, @Nullable Path file, Printer printer) {
+    /** Writes the transaction to the file, or else prints it, and says what the next signer must do. */
+    public static void passOn(PartlySigned signed, @Nullable Path file, Printer printer) {
         String text = SCHEME + Base64.getUrlEncoder().withoutPadding().encodeToString(signed.encoded());
         if (file != null) {
             NewFile.write(file, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
@@ -123,8 +126,10 @@ public final class SignatureRequest {
                                 + ((Payload.Notarisation) payload).document().hex());
                     case INSCRIPTION -> {
                         Bytes content = ((Payload.Inscription) payload).content();
-                        yield List.of("records  " + Count.of(content.size(), "byte") + " with the SHA-256 "
-                                + Hash.sha256(content.toArray()).hex());
+                        yield FileRecord.decode(content)
+                                .map(FileWords::lines)
+                                .orElse(List.of("records  " + Count.of(content.size(), "byte") + " with the SHA-256 "
+                                        + Hash.sha256(content.toArray()).hex()));
                     }
                     case STAKE,
                             UNSTAKE,

@@ -8,12 +8,16 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
 import org.kindling.peer.core.chain.state.GivenNames;
+import org.kindling.peer.core.file.FileRegister;
+import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 
 /**
  * What a fork takes from the last final block of a peer's ledger, or from its head in a network without validators.
+ *
+ * @param files how many the ledger lists that are not removed; they stay behind
  */
-public record ForkSource(Fork fork, GivenNames names) {
+public record ForkSource(Fork fork, GivenNames names, long files) {
     /**
      * @param data data directory of the peer, which may be running
      * @param beside a temporary copy of the ledger is made beside this path
@@ -31,10 +35,13 @@ public record ForkSource(Fork fork, GivenNames names) {
                 ? view.finality().lastHeight()
                 : view.head().height();
         ForkState state = new ForkState(view.spec());
+        FileRegister register = new FileRegister(view.spec());
         for (long height = 1; height <= last.value(); height++) {
-            if (!state.add(ledger.block(height))) {
+            Block block = ledger.block(height);
+            if (!state.add(block)) {
                 throw ledger.damaged(height);
             }
+            register.add(block);
             NetworkFile.report(height, last.value(), percent);
         }
         if (!state.hasInherited()) {
@@ -45,6 +52,11 @@ public record ForkSource(Fork fork, GivenNames names) {
         for (long height = last.value() + 1; height <= view.head().height().value(); height++) {
             state.addUnfinal(ledger.block(height));
         }
-        return new ForkSource(state.at(System.currentTimeMillis()), state.names());
+        return new ForkSource(
+                state.at(System.currentTimeMillis()),
+                state.names(),
+                register.files().stream()
+                        .filter(file -> file.removal().isEmpty())
+                        .count());
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.kindling.files.ChecksummedFile;
 import org.kindling.files.Draft;
 import org.kindling.files.PrivateFiles;
+import org.kindling.peer.shell.file.DirectoryVolume;
 
 /**
  * Copies the data directory of a peer, which may be running. The copy is a data directory itself.
@@ -25,6 +26,7 @@ import org.kindling.files.PrivateFiles;
  * <p>The order of the files keeps the copy whole while the peer writes: snapshots and frozen blocks refer to the block
  * log, which is only appended to and copied after them. The log of own statements comes last, so that the copy knows as
  * many signatures of the validator key as possible. The index is left out, because a start builds it again.
+ * The contents of files come first, because they take longest and refer to nothing.
  *
  * @param data directory to copy
  */
@@ -41,6 +43,9 @@ public record PeerBackup(Path data) {
             Pattern.compile("lock|api\\.url|backup\\.mark|.*\\.new|.*\\.(torn|corrupt)-[0-9]+");
     private static final long CHUNK_BYTES = 16 << 20;
 
+    /** @param fileBytes the part of the bytes that holds the contents of files */
+    public record Size(long bytes, long fileBytes) {}
+
     /**
      * Copies everything, and syncs the copy.
      *
@@ -49,16 +54,27 @@ public record PeerBackup(Path data) {
      * @return the size of the copy in bytes
      */
     public long copyTo(Path target, IntConsumer percent) throws IOException {
-        require(DirectoryInventory.KEY);
-        return copyTo(target, file -> true, percent);
+        return copyTo(target, /* hasFiles= */ true, percent).bytes();
     }
 
-    /** As {@link #copyTo}, without the node key, the address book and the files of the API. */
+    /** The same, with or without the contents of files. */
+    public Size copyTo(Path target, boolean hasFiles, IntConsumer percent) throws IOException {
+        require(DirectoryInventory.KEY);
+        return copyTo(target, hasFiles ? contents() : List.of(), file -> true, percent);
+    }
+
+    /** Whether the peer stores, or has stored, the contents of files. */
+    public boolean hasFiles() {
+        return Files.isDirectory(data.resolve(DirectoryVolume.NAME));
+    }
+
+    /** As {@link #copyTo}, without the node key, the address book, the files of the API, and contents. */
     public void copyLedgerTo(Path target) throws IOException {
         // A ledger that was set aside has no key.
         require(DirectoryInventory.KEY, DirectoryInventory.BLOCKS);
         copyTo(
                 target,
+                List.of(),
                 file -> LEDGER.contains(String.valueOf(file.getFileName())) || !data.equals(file.getParent()),
                 percent -> {});
     }
@@ -69,7 +85,8 @@ public record PeerBackup(Path data) {
         }
     }
 
-    private long copyTo(Path target, Predicate<Path> isCopied, IntConsumer percent) throws IOException {
+    private Size copyTo(Path target, List<Path> contents, Predicate<Path> isCopied, IntConsumer percent)
+            throws IOException {
         if (new LedgerSwap(data).isUnfinished()) {
             throw new IOException(
                     "'kindling network rejoin' has not finished in '" + data + "'; run it again, or start that peer");
@@ -77,27 +94,33 @@ public record PeerBackup(Path data) {
         if (Draft.isTaken(target)) {
             throw new IOException("'" + target + "' already exists; choose another name");
         }
-        List<Path> files = files().stream().filter(isCopied).toList();
-        long bytes = size(files);
+        long bytes = size(contents) + size(files().stream().filter(isCopied).toList());
         try (Draft draft = Draft.beside(target)) {
-            requireRoom(parentOf(target), bytes);
+            requireRoom(parentOf(target), bytes, !contents.isEmpty());
             Path unfinished = draft.of(target);
             PrivateFiles.createDirectory(unfinished);
             long copied = 0;
-            for (Path file : files) {
+            if (!contents.isEmpty()) {
+                PrivateFiles.createChild(unfinished.resolve(DirectoryVolume.NAME));
+            }
+            for (Path file : contents) {
+                copied += copy(file, unfinished.resolve(data.relativize(file)), copied, bytes, percent);
+            }
+            long fileBytes = copied;
+            for (Path file : files().stream().filter(isCopied).toList()) {
                 copied += copy(file, unfinished.resolve(data.relativize(file)), copied, bytes, percent);
             }
             BackupMark.in(unfinished).write();
             draft.publish();
-            return copied;
+            return new Size(copied, fileBytes);
         }
     }
 
-    private static void requireRoom(Path parent, long bytes) throws IOException {
+    private static void requireRoom(Path parent, long bytes, boolean hasFiles) throws IOException {
         long free = Files.getFileStore(parent).getUsableSpace();
         if (free < bytes) {
             throw new IOException("'" + parent + "' has " + (free >> 20) + " MiB free, and the copy needs "
-                    + (bytes >> 20) + "; choose another disk or make room");
+                    + (bytes >> 20) + "; choose another disk or make room" + (hasFiles ? ", or add --no-files" : ""));
         }
     }
 
@@ -112,6 +135,21 @@ public record PeerBackup(Path data) {
         }
         LOGS.stream().map(data::resolve).filter(Files::exists).forEach(files::add);
         return files;
+    }
+
+    /** The whole ones; the name of an unfinished one has a suffix. */
+    private List<Path> contents() throws IOException {
+        List<Path> contents = new ArrayList<>();
+        if (hasFiles()) {
+            try (DirectoryStream<Path> folders =
+                    Files.newDirectoryStream(data.resolve(DirectoryVolume.NAME), "[0-9a-f][0-9a-f]")) {
+                for (Path folder : folders) {
+                    contents.addAll(list(folder));
+                }
+            }
+        }
+        contents.removeIf(file -> file.getFileName().toString().contains("."));
+        return contents;
     }
 
     private static List<Path> list(Path directory) throws IOException {
@@ -130,12 +168,12 @@ public record PeerBackup(Path data) {
     private static long size(List<Path> files) throws IOException {
         long bytes = 0;
         for (Path file : files) {
-            bytes += Files.exists(file) ? Files.size(file) : 0;
+            bytes += file.toFile().length();
         }
         return bytes;
     }
 
-    /** A running peer replaces some files; one that is gone was replaced by another snapshot. */
+    /** A running peer replaces some files; one that is gone was replaced by another snapshot, or erased. */
     private static long copy(Path file, Path target, long before, long all, IntConsumer percent) throws IOException {
         if (!Files.isDirectory(parentOf(target))) {
             PrivateFiles.createChild(parentOf(target));

@@ -1,4 +1,4 @@
-package org.kindling.cli.file;
+package org.kindling.cli.option.file;
 
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -11,7 +11,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.peer.boundary.file.FileSettings;
 import picocli.CommandLine.Option;
 
-/** How much of its disk a peer gives to files. The values stay text, so that they are remembered as typed. */
+/** What a peer gives to files. The values stay text, so that they are remembered as typed. */
 public final class StorageOption {
     private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,16}(?:\\.[0-9]{1,3})?) ?(?:([KMGT])i?)?B?");
     private static final BigDecimal BYTES_MAX = BigDecimal.valueOf(1L << 50);
@@ -36,19 +36,35 @@ public final class StorageOption {
             description = "Free disk space that files leave to the ledger (default: 1GiB).")
     private @Nullable String reserve;
 
+    @Option(
+            names = "--file-upload",
+            paramLabel = "SIZE",
+            description = "Most bytes of files a second to all other peers together, such as 500KiB (default: 0, no"
+                    + " limit).")
+    private @Nullable String upload;
+
     /** Takes the values that are set in the other one. */
     public void apply(StorageOption other) {
         quota = other.quota == null ? quota : other.quota;
         share = other.share == null ? share : other.share;
         reserve = other.reserve == null ? reserve : other.reserve;
+        upload = other.upload == null ? upload : other.upload;
     }
 
     /** Fails if a value is no size. */
     public FileSettings settings() {
+        long rate = bytes("--file-upload", upload).orElse(0);
+        if (rate > 0 && rate < FileSettings.UPLOAD_BYTES_PER_SECOND_MIN) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--file-upload is " + upload + "; it must be 0 for no limit, or at least "
+                            + (FileSettings.UPLOAD_BYTES_PER_SECOND_MIN >> 10) + "KiB");
+        }
         return new FileSettings(
                 bytes("--file-quota", quota),
                 bytes("--file-share", share),
-                bytes("--file-reserve", reserve).orElse(FileSettings.STANDARD.reserveBytes()));
+                bytes("--file-reserve", reserve).orElse(FileSettings.STANDARD.reserveBytes()),
+                rate);
     }
 
     /** Empty without a text; fails if it is no size. */

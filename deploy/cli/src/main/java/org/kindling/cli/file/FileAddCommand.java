@@ -1,0 +1,203 @@
+package org.kindling.cli.file;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FileSizes;
+import org.kindling.cli.option.file.FileWords;
+import org.kindling.cli.option.file.Replication;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.client.file.FileException;
+import org.kindling.client.file.FileProgress;
+import org.kindling.client.file.FileQuery;
+import org.kindling.client.file.FileSigner;
+import org.kindling.client.file.LocalFile;
+import org.kindling.client.file.SharedFiles;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.SignatureRule;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling file add}. */
+@Command(
+        name = "add",
+        description = {
+            "Add files or folders: list them in the ledger, and give them to this peer.",
+            "Other peers fetch them afterwards; --copies waits for that. The same command continues after an"
+                    + " interruption, and puts back a file whose copies are lost. Names stay in the ledger for ever."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling file add anna.wallet minutes.pdf --copies 2 --data me",
+            "  kindling file add anna.wallet scan.jpg --name receipt.jpg --payment 9f86…0a08",
+            "  kindling file add anna.wallet photos --account treasury"
+        })
+final class FileAddCommand implements Runnable {
+    @Mixin
+    private RecordSigning signing;
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "PATH",
+            description = "File or folder. In a folder, links, hidden files and keys are left out.")
+    private List<Path> paths = List.of();
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Name of the file or folder in the ledger, such as minutes/2027.pdf (default: its own).")
+    private @Nullable String name;
+
+    @Mixin
+    private AttachmentOption attachment;
+
+    @Option(
+            names = "--copies",
+            paramLabel = "N",
+            converter = Count.FromOne.class,
+            description = "Return only when so many other peers have passed a check of each file; --timeout counts"
+                    + " the time without progress.")
+    private @Nullable Integer copies;
+
+    @Option(names = "--force", description = "Add a file although it has a key or the secret of a network.")
+    private boolean isForced;
+
+    @Mixin
+    private FileSession session;
+
+    /**
+     * @param known how many were listed before
+     * @param otherCopies the fewest checked copies that a file has at other peers
+     */
+    private record Result(
+            List<FileAnswer> files, int known, List<Hash> transactions, long uploadedBytes, int otherCopies) {}
+
+    @Override
+    public void run() {
+        Printer printer = session.printer();
+        List<Sources.Source> sources = Sources.of(paths, Optional.ofNullable(name), isForced, printer::message);
+        FileSigner signer = signing.signer(session, () -> sources.forEach(Sources.Source::requireUnchanged));
+        Optional<Hash> attachedTo = attachment.resolve(session.peer());
+        session.requireToken();
+        SignatureRule unused = SignatureRule.best(); // loads the native SHA-256
+        List<LocalFile> local = sources.stream()
+                .map(source -> new LocalFile(source.path(), source.name()))
+                .toList();
+        SharedFiles.Added added = session.call(files ->
+                attachedTo.isPresent() ? files.attach(signer, local, attachedTo.get()) : files.add(signer, local));
+        if (signing.passesOn(printer)) {
+            printer.message("not added yet: " + Count.of(added.unrecorded(), "file")
+                    + "; once the record is signed, repeat this command, which then gives the bytes to the peer");
+            return;
+        }
+        printer.message(outcome(added));
+        if (attachedTo.isEmpty() && !added.transactions().isEmpty()) {
+            noteNamesakes(added.files());
+        }
+        List<FileAnswer> lacking;
+        try {
+            signing.await(
+                    added.files().stream()
+                            .map(FileAnswer::transaction)
+                            .distinct()
+                            .toList(),
+                    session);
+            lacking = copies == null ? List.of() : awaitCopies(added.files(), copies);
+        } catch (CommandFailed e) {
+            print(added, added.files());
+            throw e;
+        }
+        print(
+                added,
+                session.call(files ->
+                        files.find(added.files().stream().map(FileAnswer::id).toList())));
+        if (copies != null && !lacking.isEmpty()) {
+            throw tooFew(lacking, copies);
+        }
+    }
+
+    private static String outcome(SharedFiles.Added added) {
+        int fresh = added.files().size() - added.known();
+        String known = Count.of(added.known(), "file") + (added.known() == 1 ? " was" : " were") + " listed already";
+        return (fresh == 0 ? known : "listed " + Count.of(fresh, "file") + " in the ledger")
+                + (fresh > 0 && added.known() > 0 ? "; " + known : "")
+                + (added.uploadedBytes() > 0
+                        ? "; gave " + FileSizes.words(added.uploadedBytes()) + " to this peer"
+                        : "");
+    }
+
+    private void noteNamesakes(List<FileAnswer> added) {
+        Set<String> names = added.stream().map(FileAnswer::name).collect(Collectors.toSet());
+        Set<Hash> ids = added.stream().map(FileAnswer::id).collect(Collectors.toSet());
+        List<FileAnswer> others = session.list(FileQuery.PRESENT.documents()).stream()
+                .filter(file -> names.contains(file.name()) && !ids.contains(file.id()))
+                .toList();
+        if (!others.isEmpty()) {
+            session.printer()
+                    .message("note: an earlier file of the same name stays: " + FileWords.names(others)
+                            + "; to replace it, also run: kindling file remove WALLET "
+                            + (others.size() == 1
+                                    ? FileWords.shortId(others.get(0).id())
+                                    : "ID"));
+        }
+    }
+
+    private List<FileAnswer> awaitCopies(List<FileAnswer> files, int wanted) {
+        try {
+            return Replication.await(
+                    session.peer(),
+                    files,
+                    file -> file.otherCopies() >= wanted,
+                    signing.waiting().timeout(),
+                    done -> session.progress().at(FileProgress.Stage.COPYING, done, files.size()));
+        } finally {
+            session.progress().clear();
+        }
+    }
+
+    private void print(SharedFiles.Added added, List<FileAnswer> files) {
+        Printer printer = session.printer();
+        List<FileAnswer> filled = files.stream().filter(file -> file.size() > 0).toList();
+        int fewest = filled.stream().mapToInt(FileAnswer::otherCopies).min().orElse(0);
+        if (printer.isJson()) {
+            printer.json(new Result(files, added.known(), added.transactions(), added.uploadedBytes(), fewest));
+        } else {
+            session.table(files);
+        }
+        if (fewest > 0) {
+            printer.message("stored here and on " + Count.of(fewest, "other peer") + ", checked");
+        } else if (!filled.isEmpty()) {
+            printer.message("not stored elsewhere yet: "
+                    + FileWords.names(filled.stream()
+                            .filter(file -> file.otherCopies() == 0)
+                            .toList())
+                    + "; keep the original" + (copies == null ? ", or wait for a checked copy with --copies 1" : ""));
+        }
+    }
+
+    private CommandFailed tooFew(List<FileAnswer> lacking, int wanted) {
+        int fewest = lacking.stream().mapToInt(FileAnswer::otherCopies).min().orElse(0);
+        return new CommandFailed(
+                        ExitCode.NOT_READY,
+                        "added, but other peers have only " + fewest + " of " + wanted + " checked copies of "
+                                + FileWords.names(lacking) + "\n  "
+                                + String.join(
+                                        "\n  ",
+                                        Replication.advice(session.peer().read(PeerRoutes.STATUS), fewest, wanted))
+                                + "\n  copying goes on while this peer runs; the same command waits again")
+                .because(Slug.of(FileException.Reason.TOO_FEW_COPIES));
+    }
+}

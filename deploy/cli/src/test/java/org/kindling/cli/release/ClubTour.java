@@ -68,6 +68,7 @@ final class ClubTour {
                         .path("id"));
         read();
         lists();
+        files();
         see.printed(JOIN, dora.ready());
         see.printed(HOST, host.ready());
         see.run("stop --data {dir}/host");
@@ -117,6 +118,14 @@ final class ClubTour {
         see.run("import members {dir}/names.csv --yes" + ADMIN);
         see.run("import payments {dir}/list.csv " + FOUNDER + " --dry-run" + ME);
         see.run("import deposits {dir}/list.csv " + FOUNDER + " --yes" + ME);
+    }
+
+    private void files() throws IOException {
+        see.run("file add " + FOUNDER + " {dir}/names.csv --payment {dues}" + ME);
+        see.show("file list" + ME);
+        see.run("file get names.csv --to {dir}/saved" + ME);
+        see.run("file remove " + FOUNDER + " names.csv" + ME);
+        see.run("file restore " + FOUNDER + " names.csv" + ME);
     }
 
     private void books() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Optional;
+import org.kindling.cli.option.file.StorageOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Redaction;
 import org.kindling.cli.wallet.file.RecoveryWords;
@@ -12,6 +13,7 @@ import org.kindling.cli.wallet.send.SignedFile;
 import org.kindling.peer.lab.search.ClubEvent;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
+import picocli.CommandLine;
 
 /** Any pasted text is read or refused, and never crashes its reader. */
 class TypedTextFuzzTest {
@@ -31,6 +33,17 @@ class TypedTextFuzzTest {
             assertThat(ClubEvent.parse(event.toString())).isEqualTo(event);
         } catch (IllegalArgumentException refused) {
             assertThat(refused).hasMessageContaining("is no event");
+        }
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void size(byte[] bytes) {
+        String text = "1" + new String(bytes, UTF_8);
+        try {
+            StorageOption option = CommandLine.populateCommand(new StorageOption(), "--file-reserve", text);
+            assertThat(option.settings().reserveBytes()).isPositive();
+        } catch (CommandFailed refused) {
+            assertThat(refused).hasMessageContaining("--file-reserve");
         }
     }
 

@@ -141,6 +141,20 @@ public final class StatusCommand implements Runnable {
             printer.line(isolation(status.discovery().known()));
         }
         printer.line("waiting   " + Count.of(status.waiting(), "transaction"));
+        printStorage(status);
+        printer.line("");
+        printer.table(
+                List.of("source", "name", "state", "next try"),
+                status.discovery().sources().stream()
+                        .map(source -> List.of(
+                                source.kind(),
+                                source.name(),
+                                source.state(),
+                                source.nextTry().map(Instant::toString).orElse("")))
+                        .toList());
+    }
+
+    private void printStorage(StatusAnswer status) {
         printer.line("storage   " + status.storage());
         FileHealth.of(status).ifPresent(health -> {
             printer.line("files     " + health.words());
@@ -153,16 +167,6 @@ public final class StatusCommand implements Runnable {
                 .ifPresent(index ->
                         printer.line("history   incomplete: " + index.words().orElse("")));
         PeerCheck.repairs(status).forEach(repair -> printer.line("repair    " + PeerCheck.words(repair)));
-        printer.line("");
-        printer.table(
-                List.of("source", "name", "state", "next try"),
-                status.discovery().sources().stream()
-                        .map(source -> List.of(
-                                source.kind(),
-                                source.name(),
-                                source.state(),
-                                source.nextTry().map(Instant::toString).orElse("")))
-                        .toList());
     }
 
     private void printReachability(StatusAnswer status) {

@@ -175,6 +175,10 @@ record ContentStore(Volume volume) {
 
     /** Verifies every piece, and gives the file the name that fits the result. */
     Examined examine(Content content) {
+        if (length(name(content) + UPLOAD) >= content.size()) {
+            // A power cut may undo the rename of an upload that was acknowledged.
+            append(content, content.size(), Bytes.EMPTY, 0, /* isSynced= */ false);
+        }
         BitSet pieces = reading(content, file -> Optional.of(valid(file, content, 0, content.pieces())))
                 .orElseGet(BitSet::new);
         if (pieces.cardinality() == content.pieces()) {

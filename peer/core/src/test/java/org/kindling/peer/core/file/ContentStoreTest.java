@@ -87,6 +87,15 @@ final class ContentStoreTest {
     }
 
     @Test
+    void anAcknowledgedUploadOutlastsTheLossOfItsRename() {
+        append(0, BYTES);
+        files.put(NAME + ".upload", Objects.requireNonNull(files.remove(NAME)));
+
+        assertThat(store.examine(CONTENT).pieces().cardinality()).isEqualTo(CONTENT.pieces());
+        assertThat(files).containsOnlyKeys(NAME);
+    }
+
+    @Test
     void wrongBytesAreNeverKept() {
         FileStep.Delivery other = delivery(CONTENT.piece(1));
 

@@ -46,7 +46,7 @@ public final class LabFiles {
 
     private FileSettings settings = FileSettings.STANDARD;
     private long lastNumber;
-    private long lastTaskNanos;
+    private long writtenBackNanos;
 
     /** Null until the first look of a run. */
     private @Nullable FileRegister register;
@@ -97,7 +97,7 @@ public final class LabFiles {
     void run(FileTask task) {
         long nanosMax = random.nextInt(SLOW_ONE_IN) == 0 ? SLOW_NANOS_MAX : TASK_NANOS_MAX;
         later(random.nextLong(nanosMax), () -> {
-            lastTaskNanos = owner.simulation().eventQueue().nanos();
+            writeBack();
             long before = volume.usedBytes();
             FileEvent result = task.run(volume);
             if (volume.usedBytes() > before && volume.freeBytes() + PATHS_BYTES < settings.reserveBytes()) {
@@ -112,6 +112,14 @@ public final class LabFiles {
         });
     }
 
+    private void writeBack() {
+        long nanos = owner.simulation().eventQueue().nanos();
+        if (nanos - writtenBackNanos > WRITE_BACK_NANOS) {
+            writtenBackNanos = nanos;
+            volume.flush();
+        }
+    }
+
     void started() {
         if (!settings.equals(FileSettings.STANDARD)) {
             configure(settings);
@@ -120,9 +128,7 @@ public final class LabFiles {
     }
 
     void crash() {
-        if (owner.simulation().eventQueue().nanos() - lastTaskNanos > WRITE_BACK_NANOS) {
-            volume.flush();
-        }
+        writeBack();
         volume.cutPower();
         asked.clear();
         register = null;

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabVolume;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.model.FaultCounts;
 import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.setup.SimulatedFile;
@@ -62,7 +63,8 @@ public final class TransfersBreak extends FileScenario {
         for (LabPeer peer : all) {
             run.expect(peer.files().volume().namesOf(file.content()).size() == 1, peer + " keeps an unfinished copy");
         }
-        run.expectFault("file-page-lost");
+        FaultCounts faults = simulation.faultCounts();
+        run.expect(faults.of("file-page-lost") + faults.of("file-name-lost") > 0, "no power cut has lost a write");
     }
 
     /** Other programs fill the disk until so much is left beyond the reserve. */

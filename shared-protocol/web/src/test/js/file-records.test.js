@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import {createHash} from 'node:crypto';
+import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {fileRecords, hex} from 'kindling-client';
+import {fileRecords, fromHex, hex} from 'kindling-client';
 import {seeded, seeds} from '../support/ledger.js';
 
-const {describe, isName, payloadOf, recordIn} = fileRecords;
+const {describe, idOf, isName, payloadOf, recordIn} = fileRecords;
+const VECTORS = new URL('../../../../protocol/src/test/resources/vectors/files.txt', import.meta.url);
 const BLOCK_BYTES = 16_384;
 
 const sha256 = (...parts) => createHash('sha256').update(Buffer.concat(parts)).digest();
@@ -28,6 +30,31 @@ function recordOf(random) {
   const files = some(() => ({name: name(), size: 1 + random(2 ** 32) * 16, sha256: hash(), root: hash()}));
   return {kind, files, ...(random(2) && {attachedTo: hash()})};
 }
+
+function vectors(kind) {
+  const lines = readFileSync(VECTORS, 'utf8').split('\n');
+  const found = lines.filter(line => line.startsWith(`${kind} `)).map(line => line.split(' ').slice(1));
+  assert.ok(found.length >= 3, kind);
+  return found;
+}
+
+const entryOf = (size, name) => describe(new Blob([Uint8Array.from({length: Number(size)}, (_, i) => i % 251)]), name);
+
+test('hashes, records and ids are those of Java', async () => {
+  for (const [size, whole, root] of vectors('content')) {
+    assert.deepEqual(await entryOf(size, 'a'), {name: 'a', size: Number(size), sha256: whole, root});
+  }
+  for (const [owner, attachment, size, name, bytes, id] of vectors('add')) {
+    const attached = attachment === '-' ? {} : {attachedTo: attachment};
+    const record = {kind: 'add', files: [await entryOf(size, name)], ...attached};
+    assert.equal(hex(payloadOf(record).inscription), bytes);
+    assert.deepEqual(recordIn({inscription: fromHex(bytes)}), record);
+    assert.equal(idOf(fromHex(owner), record.files[0], record.attachedTo), id);
+  }
+  for (const [kind, id, bytes] of vectors('change')) {
+    assert.equal(hex(payloadOf({kind: kind.toLowerCase(), ids: [id]}).inscription), bytes);
+  }
+});
 
 test('no name leaves its folder or hides a part of itself', () => {
   const refused = ['', '/etc', 'a//b', 'a/', '../a', 'a/. ./b', 'a\\b', 'a\nb', 'fdp.\u202eexe', '\ud800', '\ufeffa'];

@@ -123,6 +123,24 @@ final class WalletFilesIT {
         assertThat(browser.complaints()).isEmpty();
     }
 
+    @Test
+    void inACommunityAMemberSignsInForFilesAndLearnsThatItsPeerStoresNone() throws Exception {
+        club = TestNetwork.found(directory, "club", "--profile community --slot 500ms");
+        club.me().servingWalletsAt("club.test").start(club.asFounder() + " --file-quota 0");
+        anna = new Phone(browser.phone(ColorScheme.LIGHT))
+                .join(club.me().admin("invite create --phone --name Anna").text());
+        documents(anna);
+        anna.sees("Nothing yet");
+        choose(anna, "Add a document", "minutes.pdf", new byte[9]);
+        anna.sees("stores no files");
+
+        club.me().stop();
+        club.me().start(club.asFounder() + " --file-quota 1GiB");
+        add(anna, "minutes.pdf", new byte[9]);
+
+        anna.sees("Only one copy is checked");
+    }
+
     private void aPhotoWaitsOfflineWithItsPayment() throws IOException {
         byte[] pixels = Base64.getDecoder().decode((String) anna.page.evaluate(DRAW_RECEIPT));
         byte[] taken = new byte[pixels.length + 300_000];

@@ -23,9 +23,10 @@ const ZERO = new Uint8Array(HASH_BYTES);
 const BLOCK_BYTES = 16_384;
 const READ_BYTES = 64 * BLOCK_BYTES;
 
-// As in `Printable` of Java: the format characters that scripts and the flags of regions need are allowed.
+// A name may have the format characters that scripts and the flags of regions need, and those newer than Unicode 13.
 const FLAG = /\u{1F3F4}[\u{E0030}-\u{E0039}\u{E0061}-\u{E007A}]{3,7}\u{E007F}/gu;
-const OF_SCRIPTS = /\u200c|\u200d|[\u180e\u0600-\u0605\u06dd\u070f\u0890\u0891\u08e2\u{110BD}\u{110CD}]/gu;
+const OF_SCRIPTS =
+  /\u200c|\u200d|[\u180e\u0600-\u0605\u06dd\u070f\u0890\u0891\u08e2\u{110BD}\u{110CD}\u{13439}-\u{1343F}]/gu;
 const HARMFUL = /[\\\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
 
 /** Whether it is a relative path with slashes that leads nowhere upwards, and hides nothing. @param {string} name */

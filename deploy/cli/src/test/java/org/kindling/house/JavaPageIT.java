@@ -40,6 +40,7 @@ final class JavaPageIT {
             import org.kindling.api.event.*;
             import org.kindling.api.ledger.*;
             import org.kindling.client.*;
+            import org.kindling.client.file.*;
             import org.kindling.client.wallet.*;
             import org.kindling.protocol.ledger.*;
 
@@ -94,7 +95,7 @@ final class JavaPageIT {
             assertThat(java("Pay", data, bob)).matches("sent [0-9a-f]{64}\\Rfinal; \\d+ units are left\\R");
             assertThat(client.balance(bob)).isEqualTo(25);
             assertThat(java("Snippets", data, bob))
-                    .contains("notarised in block", "Refund 17", "new block", "Dinner is PAID");
+                    .contains("notarised in block", "Refund 17", "new block", "Dinner is PAID", "saved fetched");
             assertThat(client.balance(bob)).isEqualTo(50);
         }
     }

@@ -139,6 +139,7 @@ final class Tour implements AutoCloseable {
         see.send("DELETE {peer}/v1/peers/127.0.0.1:{other}", "{token}");
         see.send("DELETE {peer}/v1/mining", "{token}");
         see.send("POST {peer}/v1/first-start", "{token}");
+        see.send("POST {peer}/v1/file-checks", "{token}");
         see.run("confirm first-start --data {dir}/a");
         see.send("POST {peer}/v1/mining", "{token}");
         see.send("POST {peer}/v1/instructions/stop-mining {}", "{token}");
@@ -200,6 +201,8 @@ final class Tour implements AutoCloseable {
                 "accounts/{alice}/history?count=5",
                 "stakes/{staker}/{validator}",
                 "mempool",
+                "files",
+                "file-space?owner={validator}&bytes=1",
                 "capsule",
                 "capsule/file")) {
             see.get("{peer}/v1/" + path, NO_TOKEN);
@@ -220,6 +223,9 @@ final class Tour implements AutoCloseable {
             see.refused("GET {peer}/v1/" + path, NO_TOKEN);
         }
         see.refused("PUT {peer}/v1/status", "{token}");
+        see.refused("GET {peer}/v1/files/{unknown}", NO_TOKEN);
+        see.refused("GET {peer}/v1/files/{unknown}/content", "{token}");
+        see.refused("PUT {peer}/v1/files/{unknown}/content?offset=0", "{token}");
         see.refused("POST {peer}/v1/txs {}", "{token}");
         see.refused("POST {peer}/v1/instructions/dance {}", "{token}");
         see.refused("POST {peer}/v1/bans {}", NO_TOKEN);

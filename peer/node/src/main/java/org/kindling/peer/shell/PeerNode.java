@@ -125,16 +125,7 @@ public final class PeerNode implements PeerAccess {
         this.node = openDirectory.node();
         this.publisher = new FactPublisher(node);
         this.pendingSubmissions = new PendingSubmissions(limits.submissionsMax());
-        this.transport = new Transport(
-                facilities.vertx(),
-                context,
-                openDirectory.key(),
-                openDirectory.spec().announcedId().magic(),
-                limits.net(),
-                facilities.workers().urgent(),
-                facilities.wayOut(),
-                clock::now,
-                this::receive);
+        this.transport = transport();
         this.signalling = new SignallingClient(
                 context, transport.port(), facilities.wayOut().names(), this::receive);
         this.disk = new DiskWriter(
@@ -175,6 +166,19 @@ public final class PeerNode implements PeerAccess {
         this.collector =
                 new Collector(facilities.vertx(), this, () -> clock.now().toEpochMilli());
         transport.onSameKey(this::sameKeyProven);
+    }
+
+    private Transport transport() {
+        return new Transport(
+                facilities.vertx(),
+                context,
+                openDirectory.key(),
+                openDirectory.spec().announcedId().magic(),
+                limits.net(),
+                facilities.workers().urgent(),
+                facilities.wayOut(),
+                clock::now,
+                this::receive);
     }
 
     /** Opens the data directory, listens and starts the peer; if it fails, the message says what to do. */

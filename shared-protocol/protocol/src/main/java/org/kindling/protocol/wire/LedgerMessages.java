@@ -30,8 +30,8 @@ import org.kindling.protocol.schema.TransactionsMessage;
 import org.kindling.protocol.schema.VotesMessage;
 
 /**
- * Messages with transactions, their ids, votes or files, which are nearly all bytes that peers exchange. They are read in one
- * pass, and transactions are written without encoding them again.
+ * Messages with transactions, their ids, votes or files, which are nearly all bytes that peers exchange. They are read
+ * in one pass, and transactions are written without encoding them again.
  */
 final class LedgerMessages {
     private LedgerMessages() {}

@@ -20,7 +20,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 
-/** What the shell does for the files of one peer: it runs their tasks, lists those of the chain, and asks for clients. */
+/** What the shell does for the files of one peer: it runs their tasks, lists them, and asks for clients. */
 public final class LabFiles {
 
     private static final long LOOK_NANOS = 250_000_000;

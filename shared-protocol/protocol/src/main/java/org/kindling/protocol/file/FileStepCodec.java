@@ -21,7 +21,12 @@ public final class FileStepCodec {
     private FileStepCodec() {}
 
     public static Bytes encode(FileStep step) {
-        return Bytes.wrap(step.fold(new Writer()).array());
+        return Bytes.wrap(encodeAfter(0, step));
+    }
+
+    /** A new array that ends with the step, after so many zeros. */
+    public static byte[] encodeAfter(int headerBytes, FileStep step) {
+        return step.fold(new Writer(headerBytes)).array();
     }
 
     /** The length of {@link #encode}'s result. */
@@ -95,7 +100,7 @@ public final class FileStepCodec {
         return values.get(number);
     }
 
-    private static final class Writer implements FileStep.Cases<ByteBuffer> {
+    private record Writer(int headerBytes) implements FileStep.Cases<ByteBuffer> {
 
         @Override
         public ByteBuffer greet(FileStep.Greet step) {
@@ -147,11 +152,13 @@ public final class FileStepCodec {
                     .put(step.digest().toArray());
         }
 
-        private static ByteBuffer start(int kind, int size) {
-            return ByteBuffer.allocate(1 + size).put((byte) kind);
+        private ByteBuffer start(int kind, int size) {
+            return ByteBuffer.allocate(headerBytes + 1 + size)
+                    .position(headerBytes)
+                    .put((byte) kind);
         }
 
-        private static ByteBuffer start(int kind, Content.Id content, Slice slice, int rest) {
+        private ByteBuffer start(int kind, Content.Id content, Slice slice, int rest) {
             return put(start(kind, ID_BYTES + SLICE_BYTES + rest), content)
                     .put((byte) slice.level())
                     .putInt(slice.index());

@@ -80,10 +80,14 @@ public final class FrameReader {
         arrived += count;
     }
 
+    /** The sizes are halves of the whole. Rationale: a slice of a file is just above a power of two. */
     private void ensureCapacity(int needed) {
         if (payload.length < needed) {
-            int doubled = Math.max(Math.max(needed, INITIAL_BYTES_MAX), 2 * payload.length);
-            payload = Arrays.copyOf(payload, Math.min(payloadLength, doubled));
+            int capacity = payloadLength;
+            while (capacity > INITIAL_BYTES_MAX && capacity / 2 >= needed) {
+                capacity /= 2;
+            }
+            payload = Arrays.copyOf(payload, capacity);
         }
     }
 

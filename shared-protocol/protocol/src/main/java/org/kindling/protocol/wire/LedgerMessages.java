@@ -5,7 +5,6 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.protocol.Bytes;
 import org.kindling.protocol.CanonicalCursor;
 import org.kindling.protocol.CanonicalWriter;
 import org.kindling.protocol.MalformedException;
@@ -139,9 +138,7 @@ final class LedgerMessages {
                     EncodedBlock.write(BlockTransactionsMessage.TRANSACTIONS_FIELD_NUMBER, answer.transactions(), out));
         }
         if (message instanceof Message.Files files) {
-            Bytes step = FileStepCodec.encode(files.step());
-            int kind = EnvelopeMessage.FILES_FIELD_NUMBER;
-            return written(new CanonicalWriter(CanonicalWriter.size(kind, step.size())).field(kind, step));
+            return Optional.of(encodeAfter(0, files));
         }
         if (message instanceof Message.FullBlock answer) {
             EncodedBlock block = EncodedBlock.of(answer.block());
@@ -151,6 +148,16 @@ final class LedgerMessages {
             return written(block.writeTo(out));
         }
         return Optional.empty();
+    }
+
+    /** A new array that ends with the message, after so many zeros. */
+    static byte[] encodeAfter(int headerBytes, Message.Files files) {
+        int size = FileStepCodec.size(files.step());
+        int startBytes = CanonicalWriter.size(EnvelopeMessage.FILES_FIELD_NUMBER, size) - size;
+        return new CanonicalWriter(
+                        FileStepCodec.encodeAfter(headerBytes + startBytes, files.step()), headerBytes, startBytes)
+                .start(EnvelopeMessage.FILES_FIELD_NUMBER, size)
+                .array();
     }
 
     private static CanonicalWriter start(int kind, int size) {

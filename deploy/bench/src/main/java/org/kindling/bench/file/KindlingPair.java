@@ -25,7 +25,7 @@ import org.kindling.peer.boundary.file.FileSettings;
  * that has one whole file, until the second has verified and synced all.
  */
 final class KindlingPair implements Contender {
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_MILLIS = 100;
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private static final Duration STALL_MAX = Duration.ofMinutes(2);
 

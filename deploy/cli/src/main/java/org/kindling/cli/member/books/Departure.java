@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.member.People;
-import org.kindling.api.member.RoleName;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -84,13 +85,15 @@ public record Departure(Club club, PublicKey member) {
     public Optional<String> lockout() {
         return club.totals().treasury().flatMap(treasury -> {
             Signers signers = club.signers(treasury.key());
-            long remaining = signers.keys().stream()
+            StateView state = club.state();
+            List<PublicKey> able = signers.keys().stream()
+                    .filter(key -> !state.isBarred(key, treasury.key()))
+                    .toList();
+            long remaining = able.stream()
                     .filter(key -> !key.equals(member)
-                            && club.member(key)
-                                    .filter(known -> known.role() == RoleName.NONE)
-                                    .isEmpty())
+                            && !StoredHolders.read(state, key).equals(Optional.of(member)))
                     .count();
-            return signers.keys().contains(member) && remaining < signers.needed()
+            return remaining < able.size() && remaining < signers.needed()
                     ? Optional.of("warning: without this signer the treasury cannot pay; first run 'kindling treasury"
                             + " handover'. Otherwise 'kindling member recover' gives it new signers after "
                             + Durations.approximate(Duration.ofMillis(treasury.recoveryMillis())))

@@ -32,7 +32,8 @@ public record HeldKeys(PeerOption peer, List<MemberAnswer> members, Function<Pub
                     .map(other -> isTreasury(other) ? "the treasury" : label.apply(other.key()))
                     .collect(Collectors.joining(" and "));
             if (!others.isEmpty()) {
-                lines.add("warning: a key of its account also signs for " + others + ", and may keep its access. If "
+                lines.add("warning: a key of its account also signs for " + others
+                        + ". If it has signed alone for the leaving account, it is barred there too; otherwise it keeps its access. If "
                         + label.apply(leaving) + " holds that key, replace it there with 'kindling wallet set-keys',"
                         + " and bar it at once: kindling member revoke " + key.hex()
                         + " --force --admin-key FILE --data DIR. If another person holds it and it is barred, too,"

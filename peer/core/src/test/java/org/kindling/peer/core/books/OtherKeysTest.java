@@ -139,11 +139,16 @@ final class OtherKeysTest {
     @Test
     void aReplacedKeyUsesNoNonceOfItsFormerAccount() {
         shareTreasury();
+        club.setKeys(ANNA, new Signers(2, keysOf(PHONE, CLEO)), Duration.ZERO);
         move(CLEO, TABLET);
+        Request own = new Request(
+                ANNA.publicKey(), address(EVE), Amount.of(1), Purpose.of(Purpose.Kind.PAYMENT, ""), Schedule.ONCE, 0);
+        Payload vote = new Payload.Cosign(ANNA.publicKey(), new Payload.Answer(own, Payload.Answer.Action.ACCEPT));
 
-        assertThat(club.send(CLEO, VOTE)).contains(Fault.WRONG_SIGNERS);
-        assertThat(club.sendFor(FOUNDER, PAYMENT, PHONE, CLEO))
+        assertThat(club.send(CLEO, vote)).contains(Fault.WRONG_SIGNERS);
+        assertThat(club.sendFor(ANNA, PAYMENT, PHONE, CLEO))
                 .as("it can still sign, and so be replaced there")
                 .isEmpty();
+        assertThat(club.send(CLEO, VOTE)).as("the treasury goes on paying").isEmpty();
     }
 }

@@ -63,7 +63,8 @@ public final class StoredHolders {
         return state.member(account).role().isPresent() && !state.isTreasury(account);
     }
 
-    private static Optional<PublicKey> read(StateView state, PublicKey key) {
+    /** The member whose removal bars this key. */
+    public static Optional<PublicKey> read(StateView state, PublicKey key) {
         return StoredBytes.key(state, words(key));
     }
 

@@ -179,6 +179,7 @@ public final class LedgerAudit {
     private void checkSigners(Transaction transaction) {
         TransactionBody body = transaction.body();
         if (PayloadKind.of(transaction) == PayloadKind.COSIGN
+                && !books.isTreasury(((Payload.Cosign) body.payload()).account())
                 && keys.signersWith(body.sender(), body.sender()).isEmpty()) {
             find("a replaced key uses a nonce of its former account");
         }

@@ -30,7 +30,7 @@ public record CosignRule(Payload.Cosign payload) implements PayloadRule {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
         Optional<Signers> signers = signers(state).filter(all -> all.keys().contains(context.sender()));
-        if (signers.isEmpty() || isReplaced(state, context.sender())) {
+        if (signers.isEmpty() || (isReplaced(state, context.sender()) && !state.isTreasury(account))) {
             return Optional.of(Fault.WRONG_SIGNERS);
         }
         if (state.isBarred(context.sender(), account)) {
@@ -43,7 +43,10 @@ public record CosignRule(Payload.Cosign payload) implements PayloadRule {
                         .findFirst());
     }
 
-    /** Such a key would use up the nonces and the quota of an account that it has lost. */
+    /**
+     * Such a key would use up the nonces and the quota of an account that it has lost. The treasury must go on paying
+     * until it has new signers, which administrators can enforce.
+     */
     private static boolean isReplaced(StateView state, PublicKey sender) {
         return state.keys(Address.of(sender))
                 .filter(status -> !status.keys().signers().keys().contains(sender))

@@ -20,6 +20,7 @@ import * as storage from './storage.js';
  * @property {string} content
  * @property {string} owner
  * @property {string} [attachedTo]
+ * @property {boolean} [wasListed] whether the file was in the ledger before this upload
  */
 
 const RETRY_MILLIS = 2_000;
@@ -119,7 +120,7 @@ export class Uploads {
       return distinct(
         uploads.flatMap(upload => {
           if (!tickets.includes(upload.ticket ?? '')) return upload;
-          if (upload.stage === 'record') return {...upload, stage: 'content', ticket: undefined};
+          if (upload.stage === 'record') return {...upload, stage: 'content', ticket: undefined, wasListed: false};
           return subjectsOf(final).attachable.map(subject => bound(upload, subject));
         })
       );
@@ -140,10 +141,10 @@ export class Uploads {
     this.advance();
   }
 
-  /** A file that is listed without its content is also removed. @param {Upload} upload */
+  /** A file that it has listed without its content is also removed. @param {Upload} upload */
   async cancel(upload) {
     const {key, stage, owner, ticket} = upload;
-    if (stage === 'content') {
+    if (stage === 'content' && !upload.wasListed) {
       await this.#wallet.send(fileRecords.payloadOf({kind: 'remove', ids: [key]}), fromHex(owner));
     }
     if (stage === 'record') await this.#wallet.outbox.hide(String(ticket));
@@ -193,10 +194,13 @@ export class Uploads {
   async #list(upload) {
     const {key, entry, attachedTo} = upload;
     const owner = fromHex(upload.owner);
+    // Payments share the outbox, and must not wait behind the many records of a split bill.
+    const open = this.all.filter(other => other.stage === 'record').flatMap(other => this.awaited(other) ?? []);
+    if (open.some(isOpen)) return;
     demand(await contents.has(upload.content), t('fileNotKept'));
     if (!(await files.needsRecord(this.#wallet.client, owner, entry, attachedTo))) {
       this.#isDue = true;
-      return this.#replace(upload, {stage: 'content'});
+      return this.#replace(upload, {stage: 'content', wasListed: upload.wasListed ?? true});
     }
     const record = fileRecords.payloadOf({kind: 'add', files: [entry], attachedTo});
     return this.#wallet.send(record, owner, ({uploads = []}, ticket) => {

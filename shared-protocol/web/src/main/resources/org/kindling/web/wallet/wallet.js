@@ -292,7 +292,9 @@ export class Wallet {
 
   async loadMembers() {
     const members = await listMembers(this.client, this.stored.members, {former: true});
-    await this.store(() => ({members}));
+    // The client has learnt roles, which a closed tab must not forget.
+    const client = this.client.save();
+    await this.store(stored => ({members, ...(client.trust.slot >= stored.client.trust.slot && {client})}));
     this.#membersMillis = Date.now();
   }
 
